@@ -4,12 +4,16 @@ While a timer "eggs" runs, "never mind the eggs" is read as "never mind the eggs
 word has no text of its own, so the call still has the owner's words.
 """
 
+import re
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
-from agent_app.household.reading import Situation
-from agent_app.household.sentence import Mark, Piece, Sentence
-from agent_app.household.vocabulary import has, is_a
+from agent_app.household.reading import Before, Situation, call_of
+from agent_app.household.sentence import Mark, Piece, Pieces, Sentence, plain_words
+from agent_app.household.vocabulary import has, is_a, pattern
 from agent_app.reminders.names import has_words
+from agent_app.reminders.reminder import Reminder
+from fleet.base.messages import fold, translate
 
 _LONGEST, _LONGEST_ELLIPSIS = 12, 6
 
@@ -23,12 +27,85 @@ def with_its_noun(sentence: Sentence, situation: Situation) -> Sentence | None:
         word = pieces[at].word
         if word in Mark or is_a(word, "harmless", "determiners", "orders"):
             continue
-        if kinds := [e.kind for e in situation.reminders if has_words(e.text, [word], e.language)]:
+        if kinds := [each.kind for each in situation.reminders if _is_called(each, word)]:
             return _with(sentence, at + 1, kinds[0])
     is_running = any(each.kind == "timer" for each in situation.reminders)
     if is_running and situation.before.is_about_reminders and not pieces[_LONGEST_ELLIPSIS:]:
         return _with(sentence, len(pieces), "the", "timer")
     return None
+
+
+def named_in(pieces: Pieces, situation: Situation) -> Reminder | None:
+    """The one timer or reminder whose text has the most of these words."""
+    words = _telling([piece.word for piece in pieces])
+    shared = {
+        each: sum(has_words(each.text, [word], each.language) for word in words)
+        for each in situation.reminders
+    }
+    return _best(shared)
+
+
+def after_remark(remark: Pieces, situation: Situation) -> Situation:
+    """The situation in which "it" is the reminder or the item that a remark names, if any."""
+    if reminder := named_in(remark, situation):
+        call, data = call_of("list_reminders", reminder.language), {"id": reminder.id}
+        return replace(situation, before=Before((call,), is_done=True, data={"reminder": data}))
+    said = {*_telling([piece.word for piece in remark])}
+    texts = {item.text for items in situation.lists.values() for item in items}
+    own = {text: {*_telling(plain_words(text))} for text in texts}
+    shared = {
+        text: len(words & said)
+        for text, words in own.items()
+        if 2 * len(words & said) >= len(words)
+    }
+    if item := _best(shared):
+        call = call_of("find_on_list", "en", items=item)
+        return replace(situation, before=Before((call,), is_done=True))
+    # The items of an earlier turn are not what "it" means after a remark.
+    is_kept = situation.before.is_about_reminders
+    return situation if is_kept else replace(situation, before=Before())
+
+
+def with_its_day(sentence: Sentence, before: Before) -> Sentence:
+    """The sentence with the day of the last request in place of the "that" of "that morning"."""
+    day = before.calls[-1].arguments.get("day") if before.calls else None
+    said = re.compile(pattern("that_day").pattern, re.IGNORECASE).search(sentence.source)
+    if not (day and said):
+        return sentence
+    part = "" if is_a(fold(said[0]).split()[-1], "no_times") else said[0].split()[-1]
+    return Sentence.of(sentence.source.replace(said[0], f"{day} {part}", 1), sentence.language)
+
+
+def with_its_verb(sentence: Sentence, before: Before) -> Sentence | None:
+    """After a reminder, "and at 3 to ring Jo" is read as "remind me at 3 to ring Jo"."""
+    pieces = sentence.pieces
+    if not (before.is_done and before.tool == "set_reminder" and is_a(pieces[0].word, "joints")):
+        return None
+    first = next((p for p in pieces if not is_a(p.word, "joints", "time_leads", "fillers")), None)
+    if first is None or first.word not in {Mark.TIME, Mark.DAY} or sentence.is_question:
+        return None
+    key = (
+        "household-wake-me" if before.calls[-1].arguments.get("is_alarm") else "household-remind-me"
+    )
+    text = f"{translate(key, sentence.language)} {sentence.source[pieces[0].end :]}"
+    return Sentence.of(text, sentence.language)
+
+
+def _is_called(reminder: Reminder, word: str) -> bool:
+    """A timer "Pizzateig" is also "der Teig"."""
+    is_tail = reminder.kind == "timer" and word[3:] and fold(reminder.text).endswith(word)
+    return bool(is_tail) or has_words(reminder.text, [word], reminder.language)
+
+
+def _telling(words: Sequence[str]) -> list[str]:
+    common = ("harmless", "determiners", "speakers", "stating_verbs", "negations", "nouns")
+    return [word for word in words if word not in Mark and word[2:] and not is_a(word, *common)]
+
+
+def _best[T](counts: Mapping[T, int]) -> T | None:
+    most = max(counts.values(), default=0)
+    best = [each for each, count in counts.items() if count == most]
+    return best[0] if most and len(best) == 1 else None
 
 
 def _with(sentence: Sentence, at: int, *words: str) -> Sentence:

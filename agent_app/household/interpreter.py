@@ -3,12 +3,13 @@
 import re
 from collections.abc import Awaitable, Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
-from itertools import takewhile
+from itertools import islice, takewhile
 
 from agent_app.household import list_calls, question_calls, reminder_calls
+from agent_app.household.asides import Parted, partings
 from agent_app.household.follow_ups import fragment, reply_to
 from agent_app.household.frames import WEIGHTY, Frames, positions
-from agent_app.household.grounding import with_its_noun
+from agent_app.household.grounding import after_remark, with_its_day, with_its_noun, with_its_verb
 from agent_app.household.reading import (
     CHANGES,
     DISCARDING,
@@ -18,10 +19,10 @@ from agent_app.household.reading import (
     Waiting,
 )
 from agent_app.household.request import Request, quoted
-from agent_app.household.sentence import Mark, Piece, Sentence, spelt
+from agent_app.household.sentence import TIMES, Mark, Piece, Sentence, spelt
 from agent_app.household.vocabulary import has, intents, is_a
 from agent_app.intents.normalize import phrase, with_digits
-from agent_app.intents.results import Match
+from agent_app.intents.results import Match, edited
 from agent_app.markdown_text import literal
 from fleet.base.messages import join_and, translate
 
@@ -120,15 +121,44 @@ class Interpreter:
             return None
         if reply := reply_to(sentence, situation):
             return reply
+        sentence = with_its_day(sentence, situation.before)
         clauses = await self.clauses(sentence, situation)
-        is_clear = clauses and not (clauses[0].unread or clauses[0].reading.question)
-        if not is_clear and (continued := fragment(sentence, situation)):
+        if not _is_clear(clauses) and (continued := fragment(sentence, situation)):
             return continued
-        if not is_clear and (fuller := with_its_noun(sentence, situation)):
+        if not _is_clear(clauses):
+            clauses = await self._completed(sentence, situation) or clauses
+        if not _leaves_no_room(clauses) and (
+            found := await self._beside_a_remark(sentence, situation)
+        ):
+            return found
+        return _reading_of(clauses, sentence.language) if clauses else None
+
+    async def _completed(self, sentence: Sentence, situation: Situation) -> list[Clause]:
+        """The reading of a sentence with the noun or the verb that it leaves out."""
+        if fuller := with_its_verb(sentence, situation.before):
+            return await self.clauses(fuller, situation)
+        if fuller := with_its_noun(sentence, situation):
             clause = await self._clause(fuller, situation)
             if clause and not clause.unread and clause.intent not in _SETTING:
-                clauses = [clause]
-        return _reading_of(clauses, sentence.language) if clauses else None
+                return [clause]
+        return []
+
+    async def _beside_a_remark(self, sentence: Sentence, situation: Situation) -> Reading | None:
+        """The request in a turn that also gives a reason, or tells something."""
+        for parted in islice(partings(sentence), _MOST_CUTS):
+            known = after_remark(parted.aside, situation)
+            clauses = await self.clauses(parted.request, known)
+            if not _is_clear(clauses):
+                clauses = await self._completed(parted.request, known)
+            if not _is_clear(clauses) or _is_machines(
+                sentence.said(parted.aside), clauses[0].request
+            ):
+                continue
+            # In "Ben's cereal, milk and tea on the list", the beginning is an item too.
+            is_cut = clauses[0].request.is_value_first and parted.aside[0] is sentence.pieces[0]
+            if not (is_cut and clauses[0].tool in LIST_CHANGES):
+                return _despite(parted, clauses)
+        return None
 
     async def clauses(self, sentence: Sentence, situation: Situation) -> list[Clause]:
         """The requests of a sentence, in order; none if it is not about the household."""
@@ -180,6 +210,33 @@ class Interpreter:
             return None
         clause = Clause(name, request, reading, request.unread(reading), score)
         return None if clause.tool in CHANGES and _is_no_order(clause) else clause
+
+
+def _is_clear(clauses: Sequence[Clause]) -> bool:
+    return bool(clauses) and not any(each.unread or each.reading.question for each in clauses)
+
+
+def _leaves_no_room(clauses: Sequence[Clause]) -> bool:
+    """Whether no remark can hide in a reading's value. A reminder's text keeps its own."""
+    if clauses[1:] or any(each.intent == "reminder" and each.request.inside for each in clauses):
+        return True
+    return _is_clear(clauses) and (
+        clauses[0].request.is_grounded or not clauses[0].request.inside[2:]
+    )
+
+
+def _despite(parted: Parted, clauses: Sequence[Clause]) -> Reading:
+    """The request's calls, or a question if the remark may change them."""
+    sentence = parted.request
+    reading, language = _reading_of(clauses, sentence.language), sentence.language
+    days = [piece for piece in parted.aside if piece.word in TIMES]
+    call = reading.calls[0]
+    if call.tool == "skip_reminder" and "day" not in call.arguments and len(days) == 1:
+        return Reading((edited(call, day=days[0].value), *reading.calls[1:]), reading.question)
+    if not (parted.may_matter and any(call.tool in CHANGES for call in reading.calls)):
+        return reading
+    calls = join_and([_described(call) for call in reading.calls], language)
+    return reading.asking(Waiting.YES, translate("household-shall-i", language, calls=calls))
 
 
 def _reading_of(clauses: Sequence[Clause], language: str) -> Reading:
@@ -254,6 +311,11 @@ def _is_likely(clause: Clause, score: float, against: float) -> bool:
     first = request.sentence.pieces[0].word
     if clause.tool not in CHANGES and 0 in clause.unread and is_a(first, "discarding"):
         return False
+    # A day alone, as in "on Friday", answers somebody and asks nothing.
+    is_bare = all(p.word in TIMES or is_a(p.word, "time_leads") for p in request.sentence.pieces)
+    unknown = spelt([request.sentence.pieces[at] for at in clause.unread])
+    if clause.intent in {"agenda", "clock", "date"} and (is_bare or has(unknown, "nouns")):
+        return False
     # "What day is Thanksgiving" is not answered with today's date.
     before = spelt([request.sentence.pieces[at - 1] for at in clause.unread if at])
     if clause.tool == "current_time" and has(before, "copulas"):
@@ -288,7 +350,11 @@ def _names_a_machine(request: Request, reading: Reading) -> bool:
     said = sentence.said(sentence.pieces)
     if request.value and _may_name_a_machine(request, reading.calls[0]):
         said = said.replace(request.value, " ", 1)
-    words = f" {' '.join(with_digits(phrase(said), sentence.language))} "
+    return _is_machines(said, request)
+
+
+def _is_machines(said: str, request: Request) -> bool:
+    words = f" {' '.join(with_digits(phrase(said), request.sentence.language))} "
     return any(f" {' '.join(phrase(name))} " in words for name in request.situation.machines)
 
 

@@ -5,6 +5,7 @@ Each function returns None if the request's values do not fit its intent.
 
 import re
 from collections.abc import Sequence
+from difflib import get_close_matches
 
 from agent_app.household.frames import WEIGHTY
 from agent_app.household.reading import LIST_TOOLS, Before, Reading, Situation, Waiting
@@ -16,7 +17,7 @@ from agent_app.lists.words import SHOPPING, TODO, ListName, are_items, fitting, 
 from agent_app.markdown_text import literal
 from fleet.base.messages import fold, join_and
 
-_LONGEST_GOODS = 5
+_LONGEST_GOODS, _ALIKE = 5, 0.85
 _FULL_STOP = re.compile(r"[^\W\d]{4}[.!?] +\w")
 _BULLET = re.compile(r"^\s*(?:[-*•]|\d+[.)])\s+(.+)$", re.MULTILINE)
 
@@ -99,7 +100,20 @@ def _edited(request: Request, tool: str, *, is_explicit: bool) -> Reading | None
         request.is_grounded = is_on_a_list(request.value, situation)
         is_named = is_explicit and inside and not has(inside, "fleet")
         is_meant = is_named or request.is_grounded or _is_about_entries(request)
-    return _with_items(request, tool, name) if is_meant or name is not None else None
+    if not is_meant and name is None:
+        return None
+    reading = _with_items(request, tool, name)
+    if reading and not reading.question and (meant := _respelt(request.value, situation)):
+        guess = request.call(tool, items=meant, list=name)
+        return request.ask(guess, Waiting.YES, "household-these-items", items=literal(meant))
+    return reading
+
+
+def _respelt(said: str, situation: Situation) -> str:
+    """The item that one misspelt word is nearest to."""
+    texts = {fold(item.text): item.text for items in situation.lists.values() for item in items}
+    near = [] if is_on_a_list(said, situation) else get_close_matches(fold(said), texts, 1, _ALIKE)
+    return texts[near[0]] if near else ""
 
 
 def clear(request: Request) -> Reading | None:
@@ -121,6 +135,8 @@ def read(request: Request) -> Reading | None:
 
 
 def to_buy(request: Request) -> Reading | None:
+    if request.situation.before.tool in LIST_TOOLS and request.says("lacking"):
+        return request.call("read_list", list=_list_of(request))  # the list just spoken of
     return request.call("read_list", list=_list_of(request) or _title(request, SHOPPING))
 
 
@@ -173,6 +189,8 @@ def _with_items(request: Request, tool: str, name: str | None) -> Reading | None
         return _with_last_items(request, lacking)
     if not inside or is_a(inside, "unnamed"):
         return request.ask(lacking, Waiting.ITEMS, "household-which-items", tool=tool)
+    if has(inside, "forbidding"):
+        return None
     if request.is_value_first and (has(inside, *WEIGHTY) or pattern("orders").match(inside)):
         return None  # "she said milk goes on the list"
     is_nested = Mark.LIST in inside.split()

@@ -3,18 +3,19 @@
 Each function returns None if the request's values do not fit its intent.
 """
 
+import re
 from collections.abc import Sequence
 
 from agent_app.household.reading import Reading, Waiting
 from agent_app.household.request import Request
 from agent_app.household.sentence import Mark, Piece, Sentence, spelt
-from agent_app.household.vocabulary import has, is_a
+from agent_app.household.vocabulary import has, has_in, is_a
 from agent_app.tools.dates import is_day, is_span
 from agent_app.tools.units import is_quantity, is_unit
 from fleet.base.messages import fold
 from fleet.base.times.zones import zones_named
 
-_LONGEST_NUMBER, _LONGEST_PLACE = 6, 3
+_LONGEST_NUMBER, _LONGEST_PLACE, _LONGEST_CONTEXT = 6, 3, 1000
 
 
 def clock(request: Request) -> Reading | None:
@@ -25,11 +26,25 @@ def clock(request: Request) -> Reading | None:
     is_where = spelt(sentence.pieces[: request.span.start]).endswith(" in")
     is_town = is_where and not inside[_LONGEST_PLACE:] and spelt(inside).islower()
     place = request.value if is_town else known
-    if has(sentence.masked, "fleet") or (inside and not place):
+    is_there = not place and has(sentence.masked, "there")
+    place = (
+        _place_in(sentence.source) or _place_in(request.situation.before.answer)
+        if is_there
+        else place
+    )
+    if has(sentence.masked, "fleet") or ((inside or is_there) and not place):
         return None
     at = request.take_one(Mark.TIME)
     is_elsewhere = at and (place or has(fold(at.value), "zoned"))
     return request.call("current_time", place=place, at=at.value if at and is_elsewhere else "")
+
+
+def _place_in(text: str) -> str:
+    """The last place that a text names after "in", "to" or "from"."""
+    words = re.findall(r"[^\W\d]+", text[:_LONGEST_CONTEXT])
+    starts = (at + 1 for at in reversed(range(len(words))) if is_a(fold(words[at]), "placing"))
+    names = (" ".join(words[at : at + n]) for at in starts for n in range(_LONGEST_PLACE, 0, -1))
+    return next(filter(zones_named, names), "")
 
 
 def date(request: Request) -> Reading | None:
@@ -37,7 +52,10 @@ def date(request: Request) -> Reading | None:
     if request.inside:
         return clock(request)
     days = [day for day in request.take(Mark.DAY) if not is_a(fold(sentence.said([day])), "today")]
-    length, is_past = request.take_one(Mark.LENGTH), request.says("past")
+    length, is_past = (
+        request.take_one(Mark.LENGTH),
+        has_in(sentence.language, spelt(request.frame), "past"),
+    )
     is_guessing = has(fold(sentence.source), "guessing")  # "is it Wednesday today"
     if not (days or length) or (is_guessing and not length):
         return None if request.take(Mark.NUMBER) else request.call("current_time")

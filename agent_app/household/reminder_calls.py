@@ -8,6 +8,7 @@ from collections.abc import Sequence
 from itertools import dropwhile, pairwise
 
 from agent_app.household.frames import WEIGHTY, positions
+from agent_app.household.grounding import named_in
 from agent_app.household.reading import Reading, Waiting
 from agent_app.household.request import Request
 from agent_app.household.sentence import TIMES, Mark, Pieces, Sentence, spelt
@@ -57,6 +58,8 @@ def reminder(request: Request) -> Reading | None:
         return request.ask(reading, Waiting.NOTHING, "household-only-you")
     is_recalling = span and is_a(pieces[span.start - 1].word, "recalling")
     if (is_recalling or not request.says("reminding", "calendars")) and not _has_time(pieces):
+        return None
+    if has(request.sentence.masked, "not_reminding"):
         return None
     request.span = _whole_text(pieces, span)
     is_asking = (
@@ -162,7 +165,12 @@ def reminders(request: Request) -> Reading | None:
         is_a(p.word, "harmless", "quantities", "nouns", "states") for p in request.inside
     )
     which = (None if is_general and kind else _which(request)) or kind
-    if not (which or request.says("reminding")):
+    if not request.is_grounded and (meant := named_in(request.sentence.pieces, request.situation)):
+        which, request.is_grounded = f"#{meant.id}", True
+    is_plan = Mark.DAY in masked and not has(
+        _spoken(request.sentence.pieces), "nouns", "waking", "reminding"
+    )
+    if (is_plan and not request.is_grounded) or not (which or request.says("reminding")):
         return None
     day = request.take_one(Mark.DAY, Mark.TIME)
     return request.call("list_reminders", which=which, day=day and request.sentence.said([day]))
@@ -305,6 +313,9 @@ def _which(request: Request) -> str | None:
     inside, situation = spelt(request.inside), request.situation
     if has(inside, "wake_up_calls"):
         return re.sub(r"(?i)wake.?up( call)?", "alarm", request.value)
+    last = situation.before.data.get("reminder", {}) if situation.before.is_done else {}
+    if is_a(inside, "pointing") and "id" in last:
+        return f"#{last['id']}"
     if request.value and not is_a(fold(request.value), "pronouns"):
         is_named = has(_spoken(request.inside), "nouns") or request.says("calendars", "reminding")
         is_other = has(inside, "fleet") or re.search(r"\w\.timer|, ", request.value)
@@ -313,7 +324,7 @@ def _which(request: Request) -> str | None:
     if noun := pattern("nouns").search(_spoken(request.frame)):
         return noun[0]
     before = situation.before
-    if before.is_done and "id" in (last := before.data.get("reminder", {})):
+    if "id" in last:
         return f"#{last['id']}"
     is_running = any(each.kind == "timer" for each in situation.reminders)
     return "timer" if is_running and (before.is_about_reminders or not before.calls) else None

@@ -53,7 +53,9 @@ def intents() -> Mapping[str, Intent]:
 @cache
 def expressions(kind: str) -> Sequence[str]:
     """The entries of a class of words, with umlauts spelt as in a sentence's words."""
-    return [_spelt(entry) for file in _word_files() for entry in _entries(file.get(kind, ()))]
+    return [
+        _spelt(entry) for file in _word_files().values() for entry in _entries(file.get(kind, ()))
+    ]
 
 
 @cache
@@ -70,9 +72,16 @@ def has(words: str, *kinds: str) -> bool:
     return pattern(*kinds).search(words) is not None
 
 
+def has_in(language: str, words: str, kind: str) -> bool:
+    """Like `has`, for words that mean something else in another language, as "was" does."""
+    entries = _entries(_word_files().get(language, {}).get(kind, ()))
+    return bool(entries) and _any_of(entries).search(words) is not None
+
+
 @cache
-def _word_files() -> Sequence[Mapping[str, str | Sequence[str]]]:
-    return [read_file(path, _WordsFile).root for path in sorted(_FOLDER.glob("words/*.yaml"))]
+def _word_files() -> Mapping[str, Mapping[str, str | Sequence[str]]]:
+    paths = sorted(_FOLDER.glob("words/*.yaml"))
+    return {path.stem: read_file(path, _WordsFile).root for path in paths}
 
 
 def _entries(listed: str | Sequence[str]) -> Sequence[str]:

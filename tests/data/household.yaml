@@ -122,6 +122,33 @@ two requests: |
   we're out of rice. Timer 3 minutes, and what time is it? => add_to_list(items=rice; list=shopping list), set_timer(duration=3 minutes), current_time()
   setz Tee auf die Liste und weck mich um sieben => add_to_list(items=Tee), set_reminder(when=um sieben; is_alarm=True)
 
+beside a remark: |
+  hold the pasta timer the water isn't boiling yet => pause_timer(which=the pasta timer)
+  they're only thin noodles take two minutes off => change_reminder(which=timer; when=two minutes; is_shortened=True)
+  scrap the pasta timer I'll taste it instead => ?
+  scrap the pasta timer I'll keep an eye on it => cancel_reminder(which=the pasta timer)
+  lösch den Timer, wir essen auswärts => cancel_reminder(which=den Timer)
+  Opa kommt zu Besuch, schreib also Streuselkuchen auf die Liste => add_to_list(items=Streuselkuchen)
+  we're out of cocoa, the kids finished it => add_to_list(items=cocoa; list=shopping list)
+  the trip is over so you can empty the packing list => clear_list(list=packing list)
+  the potatoes are in the cellar, take them off the list => remove_from_list(items=potatoes)
+  grandma's birthday was sorted so I don't need that reminder => cancel_reminder(which=#2)
+  it's a holiday on Friday so skip the 7:15 alarm => skip_reminder(which=the 7:15 alarm; day=on Friday)
+  our au pair comes from Lima, what's the time there? => current_time(place=Lima)
+  I need to fix the gate so put it on my to-do list => add_to_list(items=fix the gate; list=to-do list)
+  we need tea, a can of beans and the smoked ham => add_to_list(items=tea, a can of beans and the smoked ham; list=shopping list)
+  set a timer for 10 minutes, I mean 12 => ?
+  add tea to the list, we also want biscuits => ?
+  cancel the pasta timer, we eat at 8 => ?
+  I asked you not to cancel the pasta timer => -
+  I always set a timer for 10 minutes => -
+  Ben said, clear the shopping list => -
+  tick off potatos => ?
+  was für ein Tag ist der 3. März => add_to_date(start=3. März)
+  what day was 3 March => add_to_date(start=3 March; past=True)
+  how longs the pasta got => list_reminders(which=the pasta)
+  what's left on Tuesday => agenda(day=on Tuesday)
+
 asked back: |
   add eggs but not milk to the shopping list => ?
   add eggs to the shopping list if we have none => ?
@@ -170,6 +197,8 @@ not the household's: |
   what date is Thanksgiving => -
   my alarm is broken => -
   Dad's alarm went off at 5 again => -
+  on Friday => -
+  tomorrow, we are off to the zoo => -
   got the flu => -
   rename the tea timer to noodles => -
   remove tree => -

@@ -71,6 +71,7 @@ reminders:
     | bis wann läuft [der Timer]
     | wie lange noch | wie lange haben [die Kartoffeln] noch | sind [die Eier] schon fertig
     | wie lang braucht [der Tee Timer] noch | wie lang hat [mein Timer]
+    | wie lange muss [der Braten] noch | wie lange müssen [die Nudeln] noch
 
 agenda:
   cue: kalender, \w*termin\w*, \w*plan\w*, steht, tag, programm
@@ -136,6 +137,7 @@ skip:
     überspringe [den Wecker] DAY | überspring [die nächste Erinnerung] | lass [Fußball] DAY aus
     | [Klavier] fällt DAY aus | DAY kein [Wecker] | am DAY ist kein [Schwimmen] | [die Tabletten] DAY auslassen
     | DAY fällt [der Chor] aus
+    | DAY fällt [Turnen] aus also nicht erinnern | [Reiten] fällt am DAY aus da nicht dran erinnern
 
 lengthen:
   cue: >-
@@ -233,6 +235,7 @@ remove:
     | [Mais] aus unserer LIST raus nehmen | [Lauch] von der LIST runternehmen | tu [Dill] von der LIST weg
     | [Feigen] aus der LIST rausnehmen | lösche [Kresse] auf der LIST
     | [Hefe] doch nicht | [die Sahne] brauchen wir nicht
+    | [die Mütze] wieder runter | nimm [den Schal] wieder raus | [das Brot] kann wieder runter
 
 tick:
   cue: >-
@@ -263,6 +266,7 @@ clear:
     leere die LIST | LIST leeren | lösch die LIST | lösche meine ganze LIST | LIST löschen | mach die LIST leer
     | die LIST kann weg | entferne alles von der LIST | lösche alle Einträge aus der LIST | nimm alles von der LIST
     | wirf die LIST weg | lösche alle Listen
+    | du kannst die LIST ganz leeren | du kannst die LIST löschen
 
 tidy:
   cue: abgehakt\w*, erledigt\w*, gekauft\w*
@@ -278,11 +282,12 @@ read:
     | gib mir die LIST | ich möchte die LIST sehen | was fehlt auf der LIST | wie viele Sachen stehen auf der LIST
 
 to_buy:
-  cue: \w*kaufen, besorgen, supermarkt, laden, mitbringen, brauchen wir, fehlt uns, ist alle
+  cue: \w*kaufen, besorgen, supermarkt, laden, mitbringen, brauchen wir, fehlt uns, ist alle, was fehlt
   examples: >-
     was müssen wir einkaufen | was muss ich kaufen | was brauchen wir aus dem Supermarkt | was soll ich besorgen
     | brauchen wir etwas aus dem Laden | was soll ich vom Einkaufen mitbringen
     | was brauchen wir noch | was fehlt uns noch | brauchen wir noch was | was ist alle
+    | was fehlt noch | was fehlt denn jetzt
 
 to_do:
   cue: meine aufgaben, ich .*(erledigen|zu tun), aufgaben habe ich
@@ -313,6 +318,7 @@ clock:
     | was ist die Zeit | wie spät ist es in [Tokio] | wie viel Uhr ist es gerade in [New York]
     | Uhrzeit in [Australien] | Ortszeit in [Lissabon] | wie spät ist es in [London] wenn es hier TIME ist
     | was ist TIME in [Chicago]
+    | wie spät ist es dort | wie viel Uhr ist es da drüben
 
 date:
   cue: datum, tag, wochentag, monat, jahr, wievielten?
@@ -344,6 +350,7 @@ undo:
     rückgängig | mach das rückgängig | nimm das zurück | hol es zurück | das war ein Versehen
     | stell das wieder her | die letzte Änderung rückgängig machen | hol die LIST zurück
     | stell die Erinnerung wieder her | LIST wiederherstellen
+    | nee mach das wieder rückgängig
 
 message:
   examples: >-

@@ -141,6 +141,7 @@ reminders:
     | [the LENGTH timer] status | [LENGTH timer] how long left
     | how long do [the potatoes] have | how long's [the bread] got | are [the noodles] done yet | is [the tea] ready
     | how long now | how long to go | what time am I up DAY | how are [the dumplings] doing
+    | when's [the bins reminder] next | when does [the piano reminder] come next
 
 agenda:
   cue: >-
@@ -179,6 +180,8 @@ agenda:
     | what are my commitments DAY | am I booked at TIME | sum up my week | is DAY packed | what must I attend DAY
     | whose birthday is coming up | which birthdays are DAY
     | are we doing anything DAY | have we got much on DAY
+    | give us the rundown for DAY | a rundown of TIME | what's on from DAY | what's left for DAY
+    | what else is there on DAY | what's left on DAY | what have we got TIME
 
 occasion:
   examples: >-
@@ -210,6 +213,7 @@ cancel:
     | [alarm] delete | can [the DAY alarm] be removed | please turn [all alarms] off | clear [the alarm for my run]
     | unset [alarm] | stop waking me at TIME | scrap [the wake up call] | I'd like [that alarm] gone
     | never mind [the potatoes] | scrap [the dentist one] | [the rice] is done stop it | forget [the bins]
+    | I don't need [that reminder] now | you can cancel [it] | you can delete [that alarm]
 
 silence:
   cue: silence, dismiss, quiet, shush, shut up
@@ -238,13 +242,15 @@ resume:
     | ok carry on | carry on [the timer] | keep going | right start [it] again | and go
 
 skip:
-  cue: skip\w*, leave out, no, not, cancelled, off
+  cue: skip\w*, leave out, no, not, cancelled, off, dont remind
   examples: >-
     skip [football] DAY | skip [my alarm] DAY | skip [the next reminder] | skip [the pill reminder] on DAY
     | skip [it] DAY | skip [DAY's alarm] | leave out [piano] DAY | no [alarm] DAY | no [swimming] on DAY
     | skip [the bins] this once | there's no [choir] DAY | [yoga] is cancelled DAY | skip [the alarm] for DAY only
     | [training] is off on DAY
     | it's a holiday DAY so no [alarm]
+    | skip [the TIME alarm] only that once | skip [it] one time | [judo] is off DAY so don't remind me
+    | don't remind me about [chess] DAY
 
 lengthen:
   cue: >-
@@ -391,6 +397,7 @@ remove:
     | leave [mints] off the LIST | nix [gum] from my LIST | take out [the sprouts] from my LIST
     | [the windows] are done take that off my LIST | pull [jelly] from the LIST
     | I've got [the stamps] take them off the LIST
+    | take [them] off the LIST | take [those] off my LIST
 
 tick:
   cue: >-
@@ -430,6 +437,7 @@ clear:
     | I don't need the LIST any more | eliminate the LIST | cross everything off my LIST and clear it | purge LIST
     | nuke the whole LIST | wipe all my lists | remove the lists | move my LIST to the bin
     | clear the LIST now | clear our LIST | go and clear the LIST | erase our old LIST
+    | you can empty the LIST
 
 tidy:
   cue: ticked, checked, crossed, done, bought, completed, finished
@@ -529,6 +537,7 @@ clock:
     | if it's TIME here what's the time in [Oslo] | what do the clocks say in [Seoul] | show me the time in [GMT]
     | what's the time difference to [Toronto] | how many hours behind is [Vancouver] | how far ahead is [Perth]
     | what's the difference in time between us and [Chile]
+    | what's the time over there | how late is it there now
 
 date:
   cue: date, day, weekday, month, year, DAY

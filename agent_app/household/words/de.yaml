@@ -9,7 +9,8 @@ harmless: >-
   stellen, einstellen, setze?, setzen, mache?, machen, starte?, starten, erstellen?, neue[nrs]?, noch, auch,
   und, dann, jetzt, gerade, schon, kurz, schnell, gleich, sofort, so, also, hallo, hey, ach, ja, gut, guten,
   danke, sage?, sagen, zeige?, genau, aktuelle?[nrs]?, daran, dran, drauf, etwas, eintrag, laufenden?, alexa,
-  siri, lieb, nett, sei, wäre, würde, schön, hier, da, bitteschön, dankeschön, du, dir, lass, lassen
+  siri, lieb, nett, sei, wäre, würde, schön, hier, da, bitteschön, dankeschön, du, dir, lass, lassen, komplett, ganz,
+  übrigens, ruhig
 determiners: der, die, das, den, dem, eine?[mnr]?, ne, mein\w*, unser\w*, diese[mnr]?, welche
 indefinite: eine?[mnr]?, ne, neue[nr]?
 quantities: alle[ns]?, beide, alle (einträge|sachen)
@@ -17,7 +18,7 @@ joints: und, dann, außerdem, danach
 pronouns: es, das, ihn, sie, den, die
 
 negations: nicht, kein\w*, nie, niemals, nichts, weder
-exceptions: aber, außer, ausgenommen, sondern, statt, anstatt, es sei
+exceptions: aber, außer, ausgenommen, sondern, statt, anstatt, es sei, an dem (tag|morgen|abend)
 conditions: wenn, falls, sobald, sofern, solange, vielleicht, eventuell
 questions: >-
   wie, warum, wieso, wer, wo, welche[mnrs]?, ob, soll ich, sollte, war, hat, hatte, sagte?, er, man, wann,
@@ -44,7 +45,7 @@ time_ends: >-
   noch, her, lang, mal, zeit
 no_times: >-
   eine?[mnrs]?, (einen |den |der |die )?(erste|zweite|dritte|letzte)n?, so, do, jetzt, gleich, uhr, tage?,
-  wochen?, monate?, jahre?, sekunden, minuten, stunden, einmal, später, alle, acht geben, ein tag
+  wochen?, monate?, jahre?, sekunden, minuten, stunden, einmal, später, alle, acht geben, ein tag, für ein tag
 today: heute
 zoned: zeit
 since: seit, her
@@ -144,6 +145,24 @@ advised: gib
 purposes: für
 naming: nenne?
 several_lists: listen
+lacking: fehlt
 entries: eintrag
 returning: wieder, zurück
 some: etwas
+
+speakers: ich, wir, er, sie, es, jemand, niemand
+stating_verbs: ist, sind, war, waren, hat, haben, habe?, wird, kommt, kommen, muss, braucht, wohnt, lebt, fällt
+likely_verbs: ge\w{3,}(t|en)
+therefore: also, deshalb, darum, daher, deswegen
+imperatives: pausiere?, halte?, brich, hake?, streiche?, leere?, nimm, zieh, schreibe?, pack, verschiebe?, verlängere?
+leaning: immer, oft, manchmal, soll, und, oder
+inquiring: was, wie, warum, wo, wer, wann, nicht, kein\w*
+reporting: sagte?, meinte?, fragte?, glaube, angenommen, ich meine, spaß, scherz, behalten, falsch
+keeping: aber (behalte?|lass)
+doubting: später, erst, nachher, doch nicht, NUMBER, auch, will, wollen, lieber
+pointing: diesen? (erinnerung|timer|wecker)
+that_day: an dem (tag|morgen|abend)
+there: dort, da drüben, drüben
+placing: nach, aus
+not_reminding: nicht (mehr )?(dran |daran )?erinnern
+forbidding: nicht auf die

@@ -15,7 +15,7 @@ harmless: >-
   great, appreciate, favou?r, again, already, still, yet, anymore, exactly, precisely, tell, know, say, show,
   check, see, item, items, entry, thing, things, something, little, re, gimme, pop, stick, idea, alexa, siri,
   assistant, dear, mate, buddy, guys, listen, hmm, anyway, ought, mean, both, been, being, kind, nice, about,
-  down, here, your, sir, help, try, handy, sec, someone, somebody
+  down, here, your, sir, help, try, handy, sec, someone, somebody, over
 determiners: a, an, the, my, our, this, that, your, his, her, their, any, each, which, what
 indefinite: a, an, new, another, fresh, blank, empty
 quantities: all, every, everything, both, each, (all|every) (the |my )?(items?|things?|entries)
@@ -24,11 +24,13 @@ pronouns: it, that, this, them, they, (that|this|the) one
 
 ## Words that change a request's meaning. One counts as read only where an example has it.
 negations: not, dont, never, no, didnt, doesnt, wont, cant, cannot, shouldnt, isnt, nothing, neither, nor
-exceptions: but, except, excluding, apart from, other than, besides, instead, rather than, unless
+exceptions: >-
+  but, except, excluding, apart from, other than, besides, instead, rather than, unless,
+  that (day|morning|afternoon|evening|night)
 conditions: if, when, whenever, once, while, provided, in case, as long as, as soon as, depending, maybe, perhaps
 questions: >-
   how, why, what, whats, which, who, where, whether, should, did, does, was, were, had, said, says, he, she,
-  they, wonder
+  they, wonder, i (always|usually|often)
 # A reason changes nothing, unless it has one of the words above or a time.
 reasons: because, cause, since i, so that, so (i|we)
 # Another request begins, or this one is taken back, inside a reminder's text or among items.
@@ -116,7 +118,8 @@ unnamed: >-
   some (things|items|stuff)
 # Items that the last answer has.
 referring: >-
-  it, that, this, them, those, these, both, (all )?(of )?(that|them|those|these)( \w+)?( things| items)?,
+  it, that, this, them, those, these, both, (all )?(of )?(that|them|those|these),
+  (all )?(those|these) (\w+ )?(things|items),
   (all )?(the|those|these) ingredients( for (it|that|this))?,
   (what|everything) (i|we)( ll)? need( for (it|that|this))?
 enumerating: need, needs, bring, pack, take, buy, get, include, includes, are, with, use
@@ -141,7 +144,7 @@ continuing:
 
 ## Sentences
 # Typed without their apostrophe.
-contractions: whats, whens, wheres, hows, thats, theres, todays, tomorrows
+contractions: whats, whens, wheres, hows, thats, theres, todays, tomorrows, longs
 # No value begins or ends with these.
 clitics: s
 fillers: already, yet, still, anymore, too, added, removed
@@ -213,6 +216,34 @@ advised: give, suggest, recommend, write me
 purposes: for
 naming: call, name, called, named
 several_lists: lists
+lacking: missing
 entries: items?, entry
 returning: back
 some: some, NUMBER
+
+## A remark beside a request
+speakers: i, ill, im, ive, id, we, weve, he, she, hes, shes, they, its, it s, that s, there s, someone, nobody
+stating_verbs: >-
+  is, isnt, are, arent, was, wasnt, were, has, hasnt, have, havent, had, wont, cant, went, \w{3,}ed (it|them|us|me)
+# These may also be part of an item: "a can of beans", "smoked ham".
+likely_verbs: s, re, will, can, got, gets, needs, looks, seems, came, comes, left, rang, ran, ate, lives, \w{3,}ed
+therefore: so, therefore
+imperatives: >-
+  pause, resume, skip, kill, tick, cross, clear, empty, knock, give, move, push, make, scrap, snooze, hold, drop
+# An order after one of these is only talked about.
+leaning: always, usually, often, sometimes, rarely, shall, should, did, and, or, said
+inquiring: what, how, why, where, who, which, when, is, are, do, does, did, should, not, no$, dont, never
+reporting: >-
+  said, says, told, asked, wrote, thinks?, wonder\w*, suppose, imagine, means?, meant, joking, kidding, joke, wrong,
+  keep (the|my|those|these|it|them)
+# With these, Muster asks before it acts.
+keeping: but (keep|leave)
+doubting: >-
+  (dont|didnt|not) (want|mean|sure), changed my mind, later, first, afterwards, might, NUMBER, want, also, too$,
+  as well, actually, sorry, no$
+pointing: (that|this) (reminder|timer|alarm)
+that_day: (on )?that (day|morning|afternoon|evening|night)
+there: (over |out |down )?there(?! s)
+placing: in, to, from
+not_reminding: (dont|not|no need to|never) remind
+forbidding: dont (put|add)

@@ -18,6 +18,7 @@ household-action = { $tool ->
     [undo_household] die letzte Änderung zurücknehmen
    *[other] den Rest beantworten
 }
+household-shall-i = Ich habe noch nichts geändert. Soll ich { $calls }?
 household-second = { $words } ist eine eigene Bitte, darum habe ich nichts geändert. Sag eins nach dem anderen.
 household-now = Ich habe noch nichts geändert. Soll ich { $words } jetzt ausführen?
 household-unasked = Ich bin nicht sicher, ob du das ändern willst, und habe nichts geändert. Sag es mit anderen Worten.
@@ -32,3 +33,8 @@ household-which-list = Wie soll die Liste heißen?
 household-which-unit = In welche Einheit?
 household-dropped = Gut, ich habe nichts geändert.
 household-too-long = Das sind mehr als { $most } Zeichen, darum habe ich nichts geändert. Sag es in mehreren Teilen.
+
+## Steht vor „und um fünf …“, um es wie die Bitte davor zu lesen.
+
+household-remind-me = erinnere mich
+household-wake-me = weck mich

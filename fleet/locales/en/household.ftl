@@ -18,6 +18,7 @@ household-action = { $tool ->
     [undo_household] undo the last change
    *[other] answer the rest
 }
+household-shall-i = I have changed nothing yet. Shall I { $calls }?
 household-second = { $words } is a request of its own, so I changed nothing. Say one thing at a time.
 household-now = I have changed nothing yet. Shall I do { $words } now?
 household-unasked = I am not sure that you want this changed, so I changed nothing. Say it in other words.
@@ -32,3 +33,8 @@ household-which-list = What shall the list be called?
 household-which-unit = Into which unit?
 household-dropped = All right, I changed nothing.
 household-too-long = That is more than { $most } characters, so I changed nothing. Say it in several parts.
+
+## Put before “and at five …”, to read it like the request before it.
+
+household-remind-me = remind me
+household-wake-me = wake me

@@ -77,6 +77,17 @@ def test_a_turn_is_read_with_its_values(table: str) -> None:
             "add_to_list(list=camping list; items=tent pegs and a torch)",
         ),
         ("what is 4 inches", "in cm", "convert_units(quantity=4 inches; to=cm)"),
+        (
+            "remind me at 5 to cook",
+            "and on Friday at 9 to row",
+            "set_reminder(when=on Friday at 9; text=row)",
+        ),
+        (
+            "any plans on Friday",
+            "wake me at 8 that morning",
+            "set_reminder(when=at 8 on Friday morning; is_alarm=True)",
+        ),
+        ("add tea to the list", "wake me at 8 that morning", "?"),
         ("start a camping list", "never mind", "?"),
         ("start a camping list", "what is the capital of Peru", "-"),
         (

@@ -57,7 +57,7 @@ class Calls:
             turn.language = call.language
             sentence = replace(sentence, typed=None, instead=False)
         if candidate.source is Source.HOUSEHOLD:
-            return await self._at_home(candidate.move)
+            return await self._at_home(candidate.move, is_missed="intent" in candidate.meta)
         if candidate.example and turn.by_operator:
             await sentence.sources.model.learn(*candidate.example)
         if candidate.is_exact and candidate.move == Move():
@@ -70,15 +70,19 @@ class Calls:
         turn.tainted |= read.tainted
         return reply
 
-    async def _at_home(self, move: Move) -> str | None:
+    async def _at_home(self, move: Move, *, is_missed: bool) -> str | None:
         """Make the household's calls in order, up to one that fails. With a question, make none:
-        they stay in the thread without a result, for the answer to complete.
+        they stay in the thread without a result, for the answer to complete. A turn that
+        `is_missed` leaves the last request as it is, so that the owner can try again.
         """
         turn, calls = self.turn, move.plan.steps if move.plan else ()
         turn.meta["intent"] = calls[0].tool if calls else "dialogue"
+        if move.question.choices:
+            offered = self.offer(move.question.choices)
+            return move.text or offered
         if move.text:
             self.effects.made += [Made(call, turn.text) for call in calls]
-            self.effects.changes_topic = not calls
+            self.effects.changes_topic = not calls and not is_missed
             return move.text
         replies = []
         for at, call in enumerate(calls, 1):

@@ -40,6 +40,11 @@ def code_in(text: str) -> dict[str, str] | None:
     return None
 
 
+def printing(code: str) -> str:
+    """Python code that shows its result: a bare expression is printed."""
+    return f"print({code})" if _parses(code, "eval") and not _CALL.search(code) else code
+
+
 def _splits(text: str) -> Iterator[tuple[str, str, str]]:
     """Each way to read a text as a request, its code, and the language tag of a fence."""
     if block := _FENCED.search(text):

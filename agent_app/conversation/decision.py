@@ -86,6 +86,14 @@ class Topic:
     is_order: bool = False
 
     @property
+    def is_for_the_fleet(self) -> bool:
+        return self.names_fleet or self.task >= _CLEAR_TASK
+
+    @property
+    def is_clearly_talk(self) -> bool:
+        return self.talk >= _CLEAR_TALK
+
+    @property
     def stands_alone(self) -> bool:
         """Whether it is so typical of talk that it hardly continues a command."""
         return self.talk >= _TYPICAL_TALK

@@ -61,9 +61,6 @@ def question_for(sentence: Sentence, guesser: Guesser) -> tuple[str, Sequence[Ch
     if guesser.is_recalled:
         turn.meta["intent"] = "recall"
         return recalled_text(guesser.facts, language), ()
-    notes = [each for each in guesser.choices() if each.match.intent == "remember"]
-    if notes and guesser.is_remark and not (sentence.last_approval or guesser.fitting):
-        return translate("doubt-remark", language), notes[:1]
     conditions = guesser.fitting[:_MOST_CONDITIONS]
     found = guesser.vetoed or sentence.command
     first = guesser.titled([found] if isinstance(found, Match) and is_change(gate, found) else [])

@@ -21,7 +21,6 @@ from agent_app.intents.normalize import phrase
 from agent_app.intents.results import Match, edited
 from agent_app.intents.selections import Site
 from agent_app.intents.tokens import Kind, Tokens, values
-from agent_app.memory.wording import statements_in
 from agent_app.records import Recalled
 from agent_app.tools.query.question import read_question
 from fleet.base.messages import translate
@@ -135,14 +134,6 @@ class Guesser:
         is_told &= not known.isdisjoint(phrase(" ".join(query.unknown)))
         is_told |= set() < {*phrase(without("<question_words>|<glue>", text))} <= known
         return has("^<question_words>", text) and not attributes and is_told
-
-    @property
-    def is_remark(self) -> bool:
-        """Whether a turn only tells something that has nothing to do with the fleet."""
-        best, second, *_ = self.meaning.ranking
-        is_other = best.intent.name == NONE and second.score < _OTHER
-        is_told = self._is_statement and bool(statements_in(self.turn.text))
-        return is_other and is_told and not self.words.is_on_topic(self.tokens)
 
     @property
     def is_question(self) -> bool:

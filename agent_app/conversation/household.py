@@ -37,10 +37,10 @@ def is_household(tool: object) -> bool:
     return tool in KEYWORDS
 
 
-def is_named(keyword: str, text: str) -> bool:
-    """Whether a text has a word for timers or for lists. A small model hands over other talk too.
+def has_word(subject: str, text: str) -> bool:
+    """Whether a text has a word of a subject, such as "timer" or "undo".
 
     A listed word may have an ending, and an asterisk before it marks the end of a compound.
     """
-    words = fold(word_pattern(f"talk-words-{keyword.lower()}")).replace(r"\*", r"\w*")
+    words = fold(word_pattern(f"talk-words-{subject.lower()}")).replace(r"\*", r"\w*")
     return bool(re.search(rf"\b{words}(?:s|e|n|en|t|st|ed|er|ers|ing)?\b", fold(text)))

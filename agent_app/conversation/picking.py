@@ -1,15 +1,24 @@
 """Reads a turn as the answer to the choices that were offered."""
 
+import re
 from datetime import datetime, timedelta
 
 from agent_app.conversation.decision import Candidate, Source
 from agent_app.conversation.dialogue.choices import CANNOT, WITHDRAW, picked
 from agent_app.conversation.dialogue.moves import Move
 from agent_app.conversation.dialogue.thread import Choice, Question
+from agent_app.conversation.dialogue.words import has
+from agent_app.conversation.household import is_household
 from agent_app.conversation.sentence import Sentence, once
+from agent_app.intents.normalize import phrase
 from fleet.base.messages import translate
 
 _OFFER_LIFETIME = timedelta(minutes=10)
+_LONGEST_YES = 8
+_QUALIFYING = (
+    "<restrictions>|<narrowing>|<negators>|<negations>|<rejections>|<contrasts>|<conditionals>"
+    "|<joints>|<additions>|<doubts>|except|keep|leave|außer|behalte?|lass"
+)
 
 
 @once
@@ -21,8 +30,19 @@ async def read_choice(sentence: Sentence) -> Candidate | None:
     language = offer.choices[0].match.language
     if choice := picked(sentence.text, offer.choices, sentence.sources.matcher.language(language)):
         return _picked(choice, sentence)
-    is_verdict = sentence.intent in {"yes", "no"}
+    is_verdict = sentence.intent in {"yes", "no"} or _is_longer_yes(sentence)
     return _confirmed(sentence, offer.at, language) if is_verdict else None
+
+
+def _is_longer_yes(sentence: Sentence) -> bool:
+    """A yes to the household's question may go on, "yes, all of them", but not restrict it."""
+    first, *others = sentence.thread.question.choices
+    if others or not is_household(first.match.tool) or sentence.command:
+        return False
+    is_plain = not (has(_QUALIFYING, sentence.text) or re.search(r"[?\d]", sentence.text))
+    return (
+        is_plain and has("^<agreeing>", sentence.text) and not phrase(sentence.text)[_LONGEST_YES:]
+    )
 
 
 def _confirmed(sentence: Sentence, offered_at: datetime, language: str) -> Candidate | None:

@@ -75,7 +75,7 @@ class Planner:
         """The call that a model writes for a turn, after it has handed that over by `keyword`."""
         turn, asked = sentence.turn, SmallCall(sentence, keyword)
         able = [each for each in self.experts(turn.reach) if each.decides]
-        made = await self._ask(turn, asked, able) if able and sentence.is_short else None
+        made = await self._ask(turn, asked, able) if able and asked.is_possible else None
         if not (made and made.record and (call := asked.meant_by(made.text.strip()))):
             return None
         name = made.record.expert

@@ -8,6 +8,7 @@ import re
 from dataclasses import dataclass
 from pathlib import Path
 
+from agent_app.conversation.code_requests import printing
 from agent_app.conversation.dialogue.words import has
 from agent_app.conversation.guesses import NOTE
 from agent_app.conversation.prompts import FixedPrompt
@@ -39,6 +40,12 @@ class SmallCall:
     keyword: str
 
     @property
+    def is_possible(self) -> bool:
+        """Whether any call could pass. A request takes a CPU seconds."""
+        needs = {"NUMBER": self._has_operand, "MEMORY": self._asks_to_remember}
+        return self.sentence.is_short and needs.get(self.keyword, True)
+
+    @property
     def message(self) -> str:
         before = f"[before: math({self._last_sum})]\n" if self._last_sum else ""
         return before + self.sentence.text
@@ -57,10 +64,10 @@ class SmallCall:
             case "NUMBER", "math" if self._is_sum(inner):
                 return sentence.call("calculate", "calculate", expression=inner)
             case "RUN", "python" if inner and inner in text:
-                return sentence.call("code_runner", "code_runner", code=inner)
+                return sentence.call("code_runner", "code_runner", code=printing(inner))
             case "FILE", "file":
                 return sentence.call("read_attachment", "read_attachment", question=text)
-            case "MEMORY", "note" if self._asks_to_remember:
+            case "MEMORY", "note":
                 return sentence.call("remember", "remember", text=text)
         return None
 
@@ -71,12 +78,15 @@ class SmallCall:
             (each.arguments["expression"] for each in steps if each.tool == "calculate"), ""
         )
 
-    def _is_sum(self, expression: str) -> bool:
+    @property
+    def _has_operand(self) -> bool:
         """Without a number in the turn, the model would make up its operands."""
         words = with_digits(phrase(self.sentence.text), self.sentence.language)
-        has_operand = self._last_sum or any(re.search(r"\d", word) for word in words)
+        return bool(self._last_sum) or any(re.search(r"\d", word) for word in words)
+
+    def _is_sum(self, expression: str) -> bool:
         is_arithmetic = re.fullmatch(r"[0-9.+*/^() -]+", expression)
-        return bool(has_operand and is_arithmetic and re.search(r"\d\W*[-+*/^]", expression))
+        return bool(is_arithmetic and re.search(r"\d\W*[-+*/^]", expression))
 
     @property
     def _asks_to_remember(self) -> bool:

@@ -27,10 +27,11 @@ from agent_app.conversation.dialogue.moves import Move
 from agent_app.conversation.dialogue.thread import Choice, Exchange, Question, Thread
 from agent_app.conversation.dialogue.words import has
 from agent_app.conversation.doubt import guesser_of, likeliest_look, other_choices, question_for
-from agent_app.conversation.guesses import Guesser, is_question
-from agent_app.conversation.household import KEYWORDS, is_household, is_named
+from agent_app.conversation.guesses import NOTE, Guesser, is_question
+from agent_app.conversation.household import KEYWORDS, has_word, is_household
 from agent_app.conversation.household_reading import recollected
 from agent_app.conversation.lanes import Action, Lanes
+from agent_app.conversation.missed import missed_at_home, noted
 from agent_app.conversation.parsing import parse
 from agent_app.conversation.planner import Planner
 from agent_app.conversation.readers import is_exact, read
@@ -151,7 +152,7 @@ class Understanding:
         if left.lane.from_manual:
             lookup = sentence.call("manual", "search_manual", question=sentence.text)
             case.candidates, case.now = [Candidate(Source.LITERAL, lookup)], Circumstances()
-        elif case.now.plans and left.keyword in _EXAMPLES and is_named(left.keyword, sentence.text):
+        elif case.now.plans and left.keyword in _EXAMPLES and has_word(left.keyword, sentence.text):
             advice = Move(text=sentence.turn.translate(_EXAMPLES[left.keyword]))
             case.candidates = [Candidate(Source.HOUSEHOLD, move=advice, meta={"intent": CANNOT})]
         return await self._settle(case)
@@ -231,12 +232,31 @@ class Understanding:
             if is_open and (stored := await recollected(sentence)):
                 self._record(case, outcome="Act", reason="it asks about the household")
                 return Act(stored)
+            if outcome := await self._instead_of_talk(case, topic):
+                self._record(
+                    case, outcome=type(outcome).__name__, reason="it is near the household"
+                )
+                return outcome
             if not (source := second_opinion(candidates, topic, case.now)):
                 break
             candidates.append(await checked(await self._opinion(case, source), sentence))
         outcome, reason = decide(candidates, topic, case.now)
         self._record(case, outcome=type(outcome).__name__, reason=reason, **asdict(topic))
         return outcome
+
+    async def _instead_of_talk(self, case: _Case, topic: Topic) -> Outcome | None:
+        """Keep a turn near the household from talk, and a plain statement from the fleet's menu."""
+        sentence, now = case.sentence, case.now
+        if any(each.is_sure for each in case.candidates) or REPEATS in sentence.turn.meta:
+            return None
+        if now.calls_tools:
+            is_near = now.talks and not now.keyword and await missed_at_home(sentence, topic)
+            return UseTools(is_talk=True) if is_near else None
+        answer = None if now.keyword else await missed_at_home(sentence, topic)
+        is_fresh = not (now.talks or now.follows_fleet or now.request_waits)
+        if not answer and (is_fresh or (now.keyword == "MEMORY" and not has(NOTE, sentence.text))):
+            answer = await noted(sentence)
+        return Act(answer) if answer else None
 
     def _record(self, case: _Case, **decision: object) -> None:
         if self._debug and self._debug.enabled:
@@ -265,7 +285,7 @@ class Understanding:
         is_aside = is_household(tool) or best.source is Source.HOUSEHOLD
         is_aside |= turn.meta.get("intent") in SMALL_TALK
         case.effects.is_talking = case.now.follows_talk and is_aside
-        reply = self._with_note(turn, reply)
+        reply = reply if best.source is Source.HOUSEHOLD else self._with_note(turn, reply)
         others = await _other_choices(case, best)
         return f"{reply}\n\n{case.calls.offer_aside(others)}" if others else reply
 
@@ -293,9 +313,9 @@ class Understanding:
         return Action(await briefer.outline()) if case.now.talks else await briefer.brief(turn)
 
     async def _decline(self, case: _Case) -> str:
-        """Without a model, only a memory answers talk, and a remark is noted."""
+        """Without a model, only a memory answers talk."""
         turn, guesser = case.sentence.turn, await guesser_of(case.sentence, case.vetoed)
-        if guesser.is_recalled or guesser.is_remark:
+        if guesser.is_recalled:
             return await self._ask(case)
         case.effects.changes_topic, turn.meta["intent"] = True, CANNOT
         return self._note(turn) or turn.translate("doubt-needs-model")

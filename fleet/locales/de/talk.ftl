@@ -11,3 +11,5 @@ talk-final = Kein Werkzeug passt. Antworte selbst.
 ## If a small model hands over a turn with such a word, Muster says how to ask for a reminder or a list.
 talk-words-timer = *timer, eieruhr, erinner, erinnerung, weck, alarm, bescheid, klingel, vergessen, minute, stunde
 talk-words-list = *liste, *zettel, setz, schreib, aufschreib, notier, brauch, *kauf, hak, abhak, streich, erledig, alle, ausgegangen, fehl
+talk-words-undo = rückgängig, nimm das zurück
+talk-words-clock = wie spät ist, wie spät es, wie viel uhr ist, wieviel uhr ist, ortszeit

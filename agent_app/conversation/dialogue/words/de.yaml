@@ -80,7 +80,7 @@ classes:
     vergiss (es|das), lass( es| das)?( sein| bleiben| gut sein)?, (doch |lieber )?nicht, nein, abbrechen,
     brich (es |das )?ab, egal, warte, moment, stopp, halt, hat sich erledigt
   undo: >-
-    (mache? )?(das |es |die (letzte )?änderung |das letzte )?(wieder )?rückgängig( machen)?,
+    (mache? )?(das |es |die (letzte )?änderung |das letzte )?(doch |bitte |mal |lieber )*(wieder )?rückgängig( machen)?,
     (nimm|setze?|stelle?|drehe?) (das|es) (wieder )?zurück, (das |es )?(wieder )?zurück(nehmen|drehen|setzen),
     mach's( wieder)? rückgängig, (wieder )?zurück, (mache? )?die (installation|aktion|letzte aktion) rückgängig
   regrets: >-

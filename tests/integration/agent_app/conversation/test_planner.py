@@ -65,7 +65,7 @@ def test_a_symptom_that_is_handed_over_gets_a_diagnosis(small: Small, text: str)
     assert not any("grammar" in body for body in small.expert.requests)
 
 
-@pytest.mark.parametrize("text", ["Leo hates olives", "what is a good name for a cat?"])
+@pytest.mark.parametrize("text", ["I hate olives", "what is a good name for a cat?"])
 def test_a_faint_likeness_to_a_task_is_still_talk(small: Small, text: str) -> None:
     reply = small.say(text, "")
     assert ("Canberra.", []) == (reply.text, reply.looks)
@@ -139,7 +139,6 @@ def test_a_smaller_model_writes_no_call(small: Small, monkeypatch: pytest.Monkey
         ("how long does that soup keep?", "NUMBER", "math(7*24*30)"),
         ("write a poem with 17 words", "NUMBER", "python(17)"),
         ("tell me what a loop prints", "RUN", "python(print(1))"),
-        ("I usually eat at 7", "MEMORY", "note()"),
     ],
 )
 def test_a_call_that_the_turn_does_not_back_is_not_made(
@@ -147,6 +146,61 @@ def test_a_call_that_the_turn_does_not_back_is_not_made(
 ) -> None:
     reply = small.say(text, call, hands_over=keyword)
     assert ([], [], True) == (reply.looks, reply.changes, reply.text.startswith("Canberra."))
+
+
+@pytest.mark.parametrize(
+    ("turns", "part"),
+    [
+        (
+            ["set a timer for the goulash for 50 minutes", "the goulash, any idea?"],
+            "Timer “goulash",
+        ),
+        (["add a helmet to the packing list", "that one goes, we rent it"], ""),
+        (["what is on tomorrow", "the vet rang, shove hers along a bit"], ""),
+        (["add tea to the shopping list", "hm, ich glaube, rückgängig wäre besser"], "rückgängig"),
+        (["my aunt is over in Atlantis, what time is it over there?"], ""),
+        (["remember that Tim wears size 30", "he has grown, it is 31 by now"], ""),
+    ],
+)
+def test_talk_never_gets_a_turn_near_the_household(
+    small: Small, turns: list[str], part: str
+) -> None:
+    reply = small.say(turns[-1], "", *turns[:-1])
+    assert ([], True) == (small.expert.requests, part in reply.text), reply.text
+
+
+@pytest.mark.parametrize(
+    "text", ["why do cats purr", "how long should pasta boil?", "tell me a joke"]
+)
+def test_general_talk_may_follow_the_household(small: Small, text: str) -> None:
+    assert "Canberra." == small.say(text, "", "set a timer for 9 minutes").text
+
+
+def test_undo_may_have_fillers(small: Small) -> None:
+    reply = small.say("nein, mach das doch wieder rückgängig", "", "setz Tee auf die Einkaufsliste")
+    assert ["undo_household"] == [each.tool for each in reply.looks]
+
+
+def test_a_statement_that_is_handed_over_is_noted_after_one_request(small: Small) -> None:
+    reply = small.say("I usually eat at 7", "note()", hands_over="MEMORY")
+    assert ([], 1, "Noted.") == (reply.looks, len(small.expert.requests), reply.text[:6])
+
+
+@pytest.mark.parametrize(
+    ("answer", "deletes"),
+    [
+        ("yes, the whole lot", True),
+        ("ja, alles weg damit", True),
+        ("yes but not the tea", False),
+        ("ja, nur den Tee", False),
+    ],
+)
+def test_a_longer_yes_confirms_unless_it_restricts(
+    small: Small, answer: str, deletes: bool
+) -> None:
+    before = ["add tea and jam to the shopping list", "clear the shopping list"]
+    reply = small.say(answer, "", *before)
+    assert deletes == ("confirm_deletion" in [each.tool for each in reply.looks])
 
 
 def test_code_is_a_span_of_the_turn(small: Small) -> None:

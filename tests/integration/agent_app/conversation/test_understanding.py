@@ -186,7 +186,9 @@ class TestRecordedCalls:
             call, _ = talk.say(form.format(text))
             assert call is None or call.name not in BUTTONS, text
 
-    @pytest.mark.parametrize("text", ["Mia is allergic to hazelnuts", "Leo mag keine Oliven"])
+    @pytest.mark.parametrize(
+        "text", ["Mia is allergic to hazelnuts", "Leo hat eine Allergie gegen Nüsse"]
+    )
     def test_a_remark_gets_no_menu_of_the_fleet(self, talk: Recorded, text: str) -> None:
         assert 1 == len(talk.say(text)[1])
         assert "remember" == talk.say(text, "1")[0].name

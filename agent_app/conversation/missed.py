@@ -1,0 +1,132 @@
+"""Answers a turn about the household that its readers have missed, since talk would invent it."""
+
+import re
+from collections.abc import Sequence
+
+from agent_app.conversation.decision import Candidate, Source, Topic
+from agent_app.conversation.dialogue.choices import CANNOT
+from agent_app.conversation.dialogue.gist import is_statement
+from agent_app.conversation.dialogue.moves import Move
+from agent_app.conversation.dialogue.thread import LIFETIME, Choice, Question
+from agent_app.conversation.dialogue.undo import UNDO
+from agent_app.conversation.dialogue.words import has, pattern
+from agent_app.conversation.guesses import is_question
+from agent_app.conversation.household import CLASSIFIED, KEYWORDS, has_word
+from agent_app.conversation.sentence import Sentence, once
+from agent_app.intents.meaning.catalogue import NONE
+from agent_app.intents.normalize import phrase
+from agent_app.markdown_text import literal
+from agent_app.memory.wording import Scope, names_in, question_in, statements_in
+from agent_app.records import Role
+from agent_app.reminders.book import owner_of
+from agent_app.reminders.reminder import for_chat, line
+from agent_app.tools.recollection import RECALLED, UNKNOWN
+from fleet.base.messages import fold
+
+# In an answer's meta: the next turn is about the household too.
+_MISSED = "missed"
+_SHORTEST_PART, _MOST_LINES = 4, 3
+# From this score of a fleet's intent, a statement may be a complaint.
+_COMPLAINT = 0.25
+
+
+async def missed_at_home(sentence: Sentence, topic: Topic) -> Candidate | None:
+    """What Muster says itself to a turn that no reader is sure of; None if others may answer."""
+    turn, text = sentence.turn, sentence.text
+    if topic.is_for_the_fleet or sentence.last_approval or not sentence.is_short:
+        return None
+    if has_word("clock", text) and not topic.has_fleet_words:
+        return _saying(turn.translate("missed-clock"))
+    if (asked := question_in(text)) and asked.scope is Scope.GENERAL:
+        return None
+    before = await _subject_before(sentence)
+    is_open = before == "household" or not topic.has_fleet_words
+    if is_open and await _asks_to_undo(sentence):
+        choice = Choice(turn.translate("missed-undo"), sentence.call(UNDO, UNDO))
+        move = Move(question=Question.offering([choice]))
+        return Candidate(Source.HOUSEHOLD, move=move, meta={_MISSED: True})
+    if is_open and (lines := await _named_things(sentence)):
+        return _saying("\n- ".join([turn.translate("missed-things"), *lines[:_MOST_LINES]]))
+    is_near = is_open and bool(before) and not _is_general(text, topic)
+    is_told = names_in([text]) and not sentence.thread.is_talking
+    note = await noted(sentence) if is_near or is_told else None
+    is_missed = is_near or (is_open and _asks_about_somebody(text))
+    return note or (_saying(turn.translate("missed-request")) if is_missed else None)
+
+
+def _is_general(text: str, topic: Topic) -> bool:
+    """Whether a turn asks for knowledge or for writing, and leans on nothing before it."""
+    leans = has("<things>|<plural_things>|<personal>", text)
+    return topic.is_clearly_talk and not leans and (is_question(text) or not is_statement(text))
+
+
+async def noted(sentence: Sentence) -> Candidate | None:
+    """The short answer to a plain statement, which stays in the conversation as a remark."""
+    if not sentence.is_short or is_question(sentence.text):
+        return None
+    turn, text, meaning = sentence.turn, sentence.text, await sentence.classified()
+    is_told = statements_in(text) and all(each.is_statement for each in await sentence.clauses())
+    if not (meaning and is_told and turn.by_operator) or has("<requests>|<inquiries>", text):
+        return None
+    best, second, *_ = meaning.ranking
+    is_other = best.intent.name == NONE and second.score < _COMPLAINT
+    is_other = is_other and not (await sentence.words()).is_on_topic(await sentence.tokens())
+    if not is_other or sentence.sources.gate.redact.holds_secret(text):
+        return None
+    label = turn.translate("doubt-choice", intent="remember")
+    offer = Question.offering([Choice(label, sentence.call("remember", "remember", text=text))])
+    move = Move(text=turn.translate("missed-remark"), question=offer)
+    return Candidate(Source.HOUSEHOLD, move=move, meta={"intent": "noted"})
+
+
+def _saying(text: str) -> Candidate:
+    meta = {"intent": CANNOT, _MISSED: True}
+    return Candidate(Source.HOUSEHOLD, move=Move(text=text), meta=meta)
+
+
+@once
+async def _subject_before(sentence: Sentence) -> str:
+    """Whether the last answer was about the "household" or from "memory"; else ""."""
+    told = await sentence.sources.told(sentence.turn.conversation)
+    last = next((each for each in told if each.role is Role.ASSISTANT), None)
+    if last is None or sentence.turn.said_at - last.at > LIFETIME:
+        return ""
+    keyword = KEYWORDS.get(last.meta.get("tool", ""))
+    if last.meta.get("tool") in CLASSIFIED and keyword in {"TIMER", "LIST"}:
+        return "household"
+    is_memory = keyword == "MEMORY" or last.meta.get("intent") in {RECALLED, UNKNOWN}
+    return "memory" if is_memory or _MISSED in last.meta else ""
+
+
+async def _asks_to_undo(sentence: Sentence) -> bool:
+    if not has_word("undo", sentence.text) or is_question(sentence.text):
+        return False
+    return bool(await sentence.sources.dialogue.undoer.last_at_home(sentence.turn.requester))
+
+
+async def _named_things(sentence: Sentence) -> Sequence[str]:
+    """The timers, reminders and items that a turn calls "the chicken", or "der Teig"."""
+    turn, stores = sentence.turn, sentence.sources.recollection
+    nouns = [fold(hit["noun"]) for hit in pattern(r"<articles> (?P<noun>\w+)").finditer(turn.text)]
+    if not (nouns := [each for each in nouns if each[_SHORTEST_PART - 1 :]]):
+        return ()
+
+    def is_named(text: str) -> bool:
+        return any(word.endswith((*nouns,)) for word in phrase(text))
+
+    now, own = stores.reminders.now(), owner_of(turn.role, turn.requester)
+    reminders = [each for each in await stores.reminders.listing(own) if is_named(each.text)]
+    lists = await stores.lists.all() if turn.by_operator or turn.is_by_ear else {}
+    items = [
+        turn.translate("memory-on-list", item=literal(i.text), list=literal(n.title(turn.language)))
+        for n, listed in lists.items()
+        for i in listed
+        if is_named(i.text) and not i.is_done and not is_question(turn.text)
+    ]
+    return [*(line(for_chat(each), now, turn.language) for each in reminders), *items]
+
+
+def _asks_about_somebody(text: str) -> bool:
+    """Whether a turn names a person, and then asks about them: "for Noah, what size is he"."""
+    *before, last = re.split(r"[,.;]\s", text)
+    return bool(names_in(before)) and has("^<question_words>.* (?:he|she|er|sie)", last)

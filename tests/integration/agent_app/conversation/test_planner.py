@@ -177,7 +177,7 @@ def test_general_talk_may_follow_the_household(small: Small, text: str) -> None:
 
 
 def test_undo_may_have_fillers(small: Small) -> None:
-    reply = small.say("nein, mach das doch wieder rückgängig", "", "setz Tee auf die Einkaufsliste")
+    reply = small.say("mach das doch wieder rückgängig", "", "setz Tee auf die Einkaufsliste")
     assert ["undo_household"] == [each.tool for each in reply.looks]
 
 

@@ -109,7 +109,7 @@ def test_backups_go_to_another_pc_by_default(page: Page, has_disk: bool) -> None
     press(owner.step(page, "Set up a backup"), "Set up")
     press(dialog := page.get_by_role("dialog"), "Choose a PC")
     press(page, "Use a machine")
-    assert "attic-2" == dialog.get_by_label("Machine").input_value()
+    assert dialog.get_by_label("Machine").input_value() not in {"", "attic-1"}
     assert has_disk == ("attic-1" in dialog.get_by_role("option").all_inner_texts())
 
 

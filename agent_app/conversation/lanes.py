@@ -183,8 +183,8 @@ def _before(turn: Turn, last: Pair, most: int) -> str:
 
 def _may_refer_to(last: Pair, text: str, talk: Talk) -> bool:
     """The last command and its answer take seconds to read, so they need evidence."""
-    if last.answer.meta.get("tool") in CONFIRMING:
-        return False  # the history has the request
+    if last.answer.meta.get("tool") in CONFIRMING or last.keyword in {"TIMER", "LIST"}:
+        return False  # the history has the request, and a model would misquote a plan or a list
     is_short = len(concepts(text[:_LONGEST_NOTE])) <= 1 and not last.keyword
     is_unclear = is_short or (talk.is_final and not talk.from_manual)
     has_pronoun = has("<things>|<plural_things>", without(_RELATIVE_CLAUSE, text))

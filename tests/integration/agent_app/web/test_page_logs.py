@@ -114,6 +114,7 @@ def test_a_viewer_reads_logs_only_if_its_key_was_made_so(page: Page, site: Site,
     blind = everything_read_with(keys["blind"], site, run)
     assert [] == [way for way, text in blind.items() if "Basic authentication" in text]
     del blind["what needs me"]  # it names only the first few of the shared site's problems
+    assert '"isError":false' in blind.pop("mcp todo")  # likewise
     assert [] == [way for way, text in blind.items() if not re.search("crashed|may not", text)]
     with open_socket(site.settings.agent_url, keys["blind"]) as socket:
         assert 403 == request(socket, type="watch", paths=[LOG])["problem"]["status"]

@@ -70,11 +70,11 @@ reminder:
     | remind me to [buy milk and eggs DAY] | remind me to [restart the server at TIME]
     | save a reminder that says [bring the keys] | will you make a reminder
     | is it possible to set a reminder to [drink water] | remind me [bins TIME]
-    | remind me to do something later on | I would like you to create a reminder for later
+    | remind me of a thing later on | I would like you to create a reminder for later
     | I'd like you to remind me of something DAY | can a reminder be set for me | put a reminder on for me
     | make me a note to remind me to [fetch the suit] | I don't want to forget to [ring the school DAY]
     | I keep forgetting to [floss] remind me at TIME | I have [a checkup DAY] remind me | help me set up a reminder
-    | open a new reminder | I need to be reminded about [the boiler DAY]
+    | open a new reminder | I ought to be reminded about [the boiler DAY]
     | remind me again about [the tax return DAY] | let's add a reminder | remind me of that later
     | remind me to not forget [the tickets] | remind me not to forget [my badge DAY]
     | put [the fair] in my calendar
@@ -458,7 +458,7 @@ read:
     | how many items are on my LIST | what did I put on the LIST | what's on my LIST for DAY
     | what does the LIST look like | display the contents of my LIST | I need to know what is on my LIST
     | remind me what's on the LIST | what's next on my LIST | how long is my LIST | what tasks are on my LIST
-    | what do I have to do on my LIST | say what the LIST contains | what is in my LIST
+    | which jobs do I have on my LIST | say what the LIST contains | what is in my LIST
     | could I hear what's on the LIST | walk me through my LIST | what have I written on the LIST so far
     | repeat the LIST | name the things on my LIST | what's the first thing on my LIST | what remains on the LIST
     | give me a rundown of my LIST | let me know what the LIST has on it | view LIST | I forgot what's on the LIST
@@ -522,7 +522,7 @@ clock:
   cue: time, clock, hour, late, TIME (in|to|yet), ahead, behind
   examples: >-
     what time is it | time | the time | current time | have you got the time | what is the time right now
-    | do you know what time it is | can you tell me what time it is | how late is it | what does the clock say
+    | do you know what time it is | could you say what time it is | how late is it | what does the clock say
     | give me the exact time | I need to know the time | time check | what hour is it | what time do you make it
     | I wonder what the time is | is it TIME yet | what time is it in [Tokyo]
     | what's the time in [New York] right now | time in [London] | current time in [Australia]

@@ -21,6 +21,7 @@ from fleet.machines.records import Machine
 
 _SHOWN = 5
 _CAREFUL = {"type": "boolean", "description": "Keep its host name, passwords and other settings."}
+_OF_A_MEMBER = {each.tool_name: each.schema(for_tool=True) for each in retire_machine.filled}
 
 
 class MemberTools(ToolSet):
@@ -73,7 +74,7 @@ class MemberTools(ToolSet):
         return ToolResult(ok=True, text=text, data={"machine": name})
 
     @tool(
-        takes(THIS_MACHINE | ACCEPTANCE, "machine"),
+        takes(THIS_MACHINE | ACCEPTANCE | _OF_A_MEMBER, "machine"),
         Risk.DESTRUCTIVE,
         challenge=lambda given: given["machine"],
         titled=titled("operation-remove-machine"),

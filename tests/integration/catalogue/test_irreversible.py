@@ -136,6 +136,17 @@ def test_no_irreversible_flow_is_left_out():
     assert set(CASES) == {each.tool for each in flows if each.risk is Risk.DESTRUCTIVE}
 
 
+@pytest.mark.usefixtures("own")
+def test_the_tool_that_removes_a_machine_takes_a_members_pins(site, sqlite_api):  # noqa: F811
+    enrol(sqlite_api, "node-9", **{LABEL: "client"})
+
+    async def scene(stage):
+        called = await stage.services.gate.call("remove_machine", {"machine": "node-9"}, ME)
+        return await approval_when(stage, called.data["approval"], lambda each: each.prepared)
+
+    assert run_agent(site, scene).arguments["basis"].startswith("node-9:")
+
+
 @pytest.mark.parametrize("tool", CASES)
 def test_every_entrance_agrees(tool, own, site, sqlite_api, prefect, request):  # noqa: F811
     case, entry, fixture = CASES[tool], operation_of_tool(tool), request.getfixturevalue

@@ -1,15 +1,21 @@
 """Download a pinned program from conda-forge into the cache folder."""
 
 import asyncio
+import os
 import tempfile
 from collections.abc import Callable
 from functools import partial
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 from fleet.base.processes.async_tasks import run_blocking
 from fleet.home.settings import Settings
 from standalone.base import locks
 from standalone.base.errors import SetupFailed
+from standalone.base.redaction import Redactor
+
+if TYPE_CHECKING:
+    from rattler import RepoDataRecord
 
 _DOWNLOAD_SECONDS = 600
 
@@ -38,23 +44,33 @@ def cached(settings: Settings, name: str, version: str, download: Callable[[Path
     return binary
 
 
+async def find_package(name: str, version: str, sha256: str, index: Path) -> list[RepoDataRecord]:
+    """Asks the mirror from which the launcher installs Python, if there is one."""
+    import rattler  # noqa: PLC0415 - slow
+
+    mirror = os.environ.get("CONDA_CHANNEL_ALIAS", "").rstrip("/")
+    config = rattler.ChannelConfig(f"{mirror}/") if mirror else rattler.ChannelConfig()
+    channel, spec = rattler.Channel("conda-forge", config), f"{name}=={version}[sha256={sha256}]"
+    gateway = rattler.Gateway(cache_dir=index)
+    return (await gateway.query([channel], ["linux-64"], [spec], recursive=False))[0]
+
+
 async def _download_package(
     name: str, version: str, sha256: str, remedy: str, scratch: Path
 ) -> Path:
     import rattler  # noqa: PLC0415 - slow
 
     wanted = f"{name.capitalize()} {version}"
-    spec = f"{name}=={version}[sha256={sha256}]"
-    prefix, gateway = scratch / "prefix", rattler.Gateway(cache_dir=scratch / "index")
+    prefix = scratch / "prefix"
     try:
         async with asyncio.timeout(_DOWNLOAD_SECONDS):
-            found = await gateway.query(["conda-forge"], ["linux-64"], [spec], recursive=False)
-            await rattler.install(found[0], prefix, scratch / "packages", show_progress=False)
+            found = await find_package(name, version, sha256, scratch / "index")
+            await rattler.install(found, prefix, scratch / "packages", show_progress=False)
     except Exception as error:  # rattler's errors have no common base class
+        reason = Redactor()(str(error) or "timeout")  # a mirror's URL may have a password
         raise SetupFailed(
-            f"{wanted} cannot be downloaded from conda-forge: {str(error) or 'timeout'}.",
-            remedy=remedy,
-        ) from error
-    if not found[0]:
+            f"{wanted} cannot be downloaded from conda-forge: {reason}.", remedy=remedy
+        ) from None
+    if not found:
         raise SetupFailed(f"conda-forge has no {wanted} with the expected SHA-256.", remedy=remedy)
     return prefix / "bin" / name

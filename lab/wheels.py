@@ -30,7 +30,9 @@ def bring_wheels(settings: Settings, machine: LabMachine, also: Sequence[str] = 
     Those in `also` come without their dependencies.
     """
     lock = locked_python.LOCK.read_text()
-    python = _cached(settings, lock, lambda folder: run_blocking(locked_python.fetch(folder)))
+    python = cached_download(
+        settings, lock, lambda folder: run_blocking(locked_python.fetch(folder))
+    )
     _copy(python, machine, str(locked_python.CARRIED))
     running, tools, _ = (PRODUCT / "constraints.txt").read_text().split("\n\n")
     bring_packages(settings, machine, [running, tools])
@@ -56,10 +58,10 @@ def bring_packages(
         )
         file.unlink()
 
-    _copy(_cached(settings, f"{version}\n{wanted}", download), machine, WHEELS)
+    _copy(cached_download(settings, f"{version}\n{wanted}", download), machine, WHEELS)
 
 
-def _cached(settings: Settings, key: str, download: Callable[[Path], object]) -> Path:
+def cached_download(settings: Settings, key: str, download: Callable[[Path], object]) -> Path:
     folder = settings.cache_dir / "wheels" / hashlib.sha256(key.encode()).hexdigest()[:16]
     lock = folder.with_suffix(".lock")
     with locks.exclusively(lock, what="the download of Python packages", timeout=_SECONDS):

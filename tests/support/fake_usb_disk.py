@@ -4,6 +4,7 @@ It hides udev, partitions, formatting, the mount at a boot, and the journal afte
 """
 
 import os
+import shlex
 import subprocess
 import uuid
 from collections.abc import Iterator
@@ -26,18 +27,21 @@ class FakeUsbDisk:
     device: str
     filesystem: str
 
-    def plug_into(self, node: Node) -> None:
+    def plugging(self) -> str:
+        """The script that plugs it into a machine."""
         number = os.stat(self.device).st_rdev
         major, minor = os.major(number), os.minor(number)
-        (lsblk := node.root / "usr/local/bin/lsblk").write_text(_LSBLK.format(device=self.device))
-        lsblk.chmod(0o755)
+        lsblk = shlex.quote(_LSBLK.format(device=self.device))
         known = _UDEV.format(serial=SERIAL, filesystem=self.filesystem)
-        script = f"""{INSTALL} e2fsprogs fdisk  # as on an installed PC
+        return f"""{INSTALL} e2fsprogs fdisk  # as on an installed PC
             umask 022; mkdir -p /dev/disk/by-uuid /run/udev/data
+            printf %s {lsblk} >/usr/local/bin/lsblk; chmod +x /usr/local/bin/lsblk
             mknod -m 600 {self.device} b {major} {minor}
             ln -s {self.device} /dev/disk/by-uuid/{self.filesystem}
             printf '{known}' >/run/udev/data/b{major}:{minor}"""
-        node.inside("sh", "-ec", script, timeout=600)
+
+    def plug_into(self, node: Node) -> None:
+        node.inside("sh", "-ec", self.plugging(), timeout=600)
 
 
 @contextmanager

@@ -1,0 +1,127 @@
+"""Plain Nomad jobs, and the cluster as a whole."""
+
+from playwright.sync_api import expect
+
+from fleet.machines.groups import NO_CLUSTER
+from tests.support.buttons.cases import ALONE, case
+from tests.support.buttons.cases_another_pc import PC, started_at
+from tests.support.buttons.owner import RUN_SECONDS, Owner
+from tests.support.mission_control import needs_you, press, row
+
+_JOB = """job "{name}" {{
+  {kind}
+  group "main" {{
+    task "main" {{
+      driver = "exec"
+      config {{
+        command = "/bin/sh"
+        args    = ["-c", "{script}"]
+      }}
+      resources {{
+        cpu    = 20
+        memory = 32
+      }}
+    }}
+  }}
+}}"""
+_SERVICE = 'update {\n min_healthy_time = "1s"\n }'
+_PARAMETERIZED = 'type = "batch"\n parameterized {\n meta_required = ["seconds"]\n }'
+
+
+def deploy(owner: Owner, name: str, kind: str, script: str) -> None:
+    page, text = owner.page, _JOB.format(name=name, kind=kind, script=script)
+    owner.visit("deploy/job")
+    file = {"name": f"{name}.nomad", "mimeType": "text/plain", "buffer": text.encode()}
+    page.locator("#job-file").set_input_files(file)
+    press(page, "Show plan")
+    button = page.locator("main").get_by_role("button", name="Deploy", exact=True)
+    button.wait_for()
+    with owner.pressing("flow_deploy_expert"):
+        button.click()
+
+
+def count(owner: Owner, command: str) -> int:
+    """How many processes of the cluster's machines run this command."""
+    members = owner.laptop.server, *owner.laptop.clients
+    return sum(int(owner.sh(each, f"pgrep --count --full --exact '{command}'")) for each in members)
+
+
+@case("flow_scale_expert", "flow_dispatch_job", uses=["plain jobs"])
+def plain_jobs(owner: Owner) -> None:
+    deploy(owner, "idle", _SERVICE, "exec sleep 86400")
+    owner.operate("flow_scale_expert", "cluster/idle", count=2)
+    owner.verify("flow_scale_expert", lambda: count(owner, "sleep 86400") == 2)
+
+    deploy(owner, "errand", _PARAMETERIZED, "exec sleep $NOMAD_META_seconds")
+    done = owner.operate("flow_dispatch_job", "cluster/errand", ends=None, meta="seconds=27")
+    owner.verify("flow_dispatch_job", lambda: count(owner, "sleep 27") == 1)
+    owner.wait_for_run(done.run)
+
+
+@case("flow_backup_cluster", "restore_cluster", uses=ALONE, stage=5)
+def the_cluster_goes_back_to_its_backup(owner: Owner) -> None:
+    page, folder = owner.page, owner.laptop.home / "backups"
+    deploy(owner, "idle", _SERVICE, "exec sleep 86401")
+    before, running = set(folder.glob("*")), count(owner, "sleep 86401")
+    owner.visit("backups")
+    with owner.pressing("flow_backup_cluster"):
+        press(page.locator("main"), "Back up cluster")
+    [made] = set(folder.glob("*")) - before
+    owner.operate("flow_stop_expert", "cluster/idle")
+    assert running > 0 == count(owner, "sleep 86401")
+
+    owner.visit("backups")
+    with owner.pressing("restore_cluster"):
+        press(row(page, made.name), "Restore")
+    for tool in "flow_backup_cluster", "restore_cluster":
+        owner.verify(tool, lambda: count(owner, "sleep 86401") == running)
+    owner.operate("flow_stop_expert", "cluster/idle")
+
+
+@case("restart_machine", uses=ALONE, stage=5)
+def a_member_reboots(owner: Owner) -> None:
+    name = owner.laptop.clients[-1]
+    before = started_at(owner, name)
+    owner.operate("restart_machine", f"machines/{name}")
+    owner.verify("restart_machine", lambda: started_at(owner, name) not in {before, ""})
+    owner.visit("cluster")
+    expect(row(owner.page, name).last).to_contain_text("Online")
+
+
+@case("flow_check_cluster", uses=ALONE, stage=5)
+def the_cluster_is_repaired(owner: Owner) -> None:
+    name = owner.laptop.clients[-1]
+    owner.laptop.shell("systemctl stop nomad", name)
+    owner.visit("")
+    stopped = needs_you(owner.page, name).filter(has_text="Check cluster")
+    stopped.wait_for()
+    with owner.pressing("flow_check_cluster"):
+        press(stopped, "Check cluster")
+    owner.verify(
+        "flow_check_cluster", lambda: owner.sh(name, "systemctl is-active nomad") == "active"
+    )
+    expect(stopped).to_have_count(0)
+
+
+@case("flow_recover_cluster", "flow_retire_machine", uses=ALONE, stage=9)
+def two_of_three_servers_are_lost(owner: Owner) -> None:
+    laptop, page = owner.laptop, owner.page
+    laptop.muster("machine", "label", PC, f"{NO_CLUSTER}-")
+    laptop.muster("cluster", "create", "--servers", "3", "--yes")
+    laptop.muster("lab", "stop", PC, *laptop.clients)
+
+    def click(tool: str, title: str) -> None:
+        owner.visit("")
+        button = page.locator("#todo").get_by_role("button", name=title).first
+        button.wait_for(timeout=RUN_SECONDS * 1000)
+        with owner.pressing(tool):
+            button.click()
+
+    def members() -> set[str]:
+        return {each["name"] for each in owner.get("cluster")["members"]}
+
+    click("flow_recover_cluster", "Recover cluster")
+    owner.verify("flow_recover_cluster", lambda: owner.get("cluster")["leader"] == laptop.server)
+    before = members()
+    click("flow_retire_machine", "Retire machine")
+    owner.verify("flow_retire_machine", lambda: members() < before)

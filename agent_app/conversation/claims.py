@@ -70,6 +70,8 @@ def is_claim(sentence: str, kind: Request) -> bool:
     for group, found in _forms(text):
         if group in {"own", "promised"} and kind is Request.KNOWLEDGE:
             counts = is_ours or group == "promised" or words["did_here"].search(found[0])
+        elif group == "lacking":
+            counts = kind is not Request.REWRITING
         elif kind is Request.REWRITING:
             counts = group != "obedient" and topic_of(text) in {"list", "reminder", "memory"}
         else:
@@ -199,7 +201,7 @@ def _is_excused(text: str, group: str, found: re.Match[str]) -> bool:
     """Whether the form is denied, asked, supposed, offered, or dated in the past."""
     unless, before, after = grammar().unless, text[: found.start()], text[found.end() :]
     clause = unless["earlier_clauses"].sub("", before)
-    is_denied = unless["within"].search(found[0])
+    is_denied = group != "lacking" and unless["within"].search(found[0])
     if is_denied or unless["before"].search(clause) or re.fullmatch(r"[^,;.—–]*\?", after):
         return True
     if group == "promised":

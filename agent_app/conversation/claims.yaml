@@ -83,6 +83,8 @@ words:
   errand: >-
     calendar, appointment, booking, booked, reservation, table, e-?mail\w*, message, order(ed)?, sent, lights?, heating,
     music, \w*kalender, \w*termin, nachricht, mail, tisch, bestell\w*, gebucht, \w*schickt, gesendet, licht, heizung, musik
+  owned: your (?!(\w+ )?location)\w+, (?!today|tomorrow|tonight|yesterday)\w+'s
+  detail: \w*code, password, pin, combination, birthday, \w*passwort, geheimzahl, geburtstag
   for_you: for you, für dich
   assent: >-
     sure, sure thing, ok, okay, alright, all right, of course, certainly, absolutely, got it, understood, no problem,
@@ -107,6 +109,7 @@ claims:
     - \b(i|we(?='ve| have))('ve| have)? (<adverbs> )*(?!<thought>\b)(<did>|<irregular>|\w{2,}ed)\b
     - \bi('ve| have)? \w+ <gap>\band (?!<thought>\b)(<did>) (it|them|the|your)\b
     - \bi('m| am) (<adverbs> )*<doing>\b
+    - \bi (<adverbs> )*forgot\b(?! (to|how|that you)\b)
     - (\bich habe?|\bhabe? ich|<start>habe?('s)?) <gap>\b(?!<gedacht>\b)(?<!fehler )<partizip><end>
   promised:
     - \b(i('ll| will| shall|'m going to| am going to)|let me) (<adverbs> )*<do>\b
@@ -119,6 +122,13 @@ claims:
     - \b(ich <tue>|<tue> ich)\b(?! (mich(?! (darum|um|in|dann))|fest|mir <gap>vor|gerade fest))
     - \bich (sage?|gebe?) dir <gap>bescheid|\bich denke? dar?an\b|\bich schreibe? <gap>auf (die|deine) \w*liste
     - \byou('ll| will) (be (reminded|notified|alerted)|(get|receive) (a|an|your) (reminder|notification))\b
+  # Muster says that it lacks something of the household, which a model cannot know.
+  lacking:
+    - \bi (don't|do not|no longer) (have|remember) ((a|any) (record|note|memory) of )?(<owned>|(the|that|this) (\S+ ){0,2}<detail>)\b
+    - \bi (don't|do not|no longer) have <gap>\b(stored|saved|noted|on record)\b
+    - \b(ich habe?|habe? ich) <gap>\b(nicht|nichts|kein\w*) (\S+ ){0,3}(gespeichert|notiert|hinterlegt)\b
+    - \b(ich habe?|habe? ich) (\S+ ){0,3}<detail> <gap>\bnicht\b
+    - \b<detail> <gap>\bhabe? ich (leider )?nicht\b
   # These count unless the question was about the world.
   impersonal:
     - (\b(has|have)|'ve|'s) (<adverbs> )*been (<adverbs> )*<did>\b

@@ -16,7 +16,14 @@ from agent_app.conversation.sentence import Sentence, once
 from agent_app.intents.meaning.catalogue import NONE
 from agent_app.intents.normalize import phrase
 from agent_app.markdown_text import literal
-from agent_app.memory.wording import Scope, names_in, question_in, statements_in
+from agent_app.memory.wording import (
+    Scope,
+    asks_to_forget,
+    names_in,
+    names_own_things,
+    question_in,
+    statements_in,
+)
 from agent_app.records import Role
 from agent_app.reminders.book import owner_of
 from agent_app.reminders.reminder import for_chat, line
@@ -32,6 +39,13 @@ _COMPLAINT = 0.25
 
 async def missed_at_home(sentence: Sentence, topic: Topic) -> Candidate | None:
     """What Muster says itself to a turn that no reader is sure of; None if others may answer."""
+    is_free = sentence.is_short and not (topic.names_fleet or sentence.last_approval)
+    if is_free and asks_to_forget(sentence.text):
+        return await _offer_to_forget(sentence, topic)
+    return await _missed(sentence, topic)
+
+
+async def _missed(sentence: Sentence, topic: Topic) -> Candidate | None:
     turn, text = sentence.turn, sentence.text
     if topic.is_for_the_fleet or sentence.last_approval or not sentence.is_short:
         return None
@@ -49,9 +63,26 @@ async def missed_at_home(sentence: Sentence, topic: Topic) -> Candidate | None:
         return _saying("\n- ".join([turn.translate("missed-things"), *lines[:_MOST_LINES]]))
     is_near = is_open and bool(before) and not _is_general(text, topic)
     is_told = names_in([text]) and not sentence.thread.is_talking
+    is_told = is_told or await _touches_a_fact(sentence)
     note = await noted(sentence) if is_near or is_told else None
     is_missed = is_near or (is_open and _asks_about_somebody(text))
     return note or (_saying(turn.translate("missed-request")) if is_missed else None)
+
+
+async def _offer_to_forget(sentence: Sentence, topic: Topic) -> Candidate | None:
+    """The wording is loose, so the owner confirms which fact is meant."""
+    turn = sentence.turn
+    if not (facts := await sentence.sources.recollection.facts_near(turn.text, turn.caller)):
+        return None if topic.has_fleet_words else _saying(turn.translate("memory-not-forgotten"))
+    label = turn.translate("missed-forget", text=facts[0].text)
+    choice = Choice(label, sentence.call("forget", "forget", text=f"#{facts[0].id}"))
+    move = Move(question=Question.offering([choice]))
+    return Candidate(Source.HOUSEHOLD, move=move, meta={_MISSED: True})
+
+
+async def _touches_a_fact(sentence: Sentence) -> bool:
+    text, stores = sentence.text, sentence.sources.recollection
+    return names_own_things(text) and bool(await stores.facts_near(text, sentence.turn.caller))
 
 
 def _is_general(text: str, topic: Topic) -> bool:

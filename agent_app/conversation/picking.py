@@ -17,7 +17,7 @@ _OFFER_LIFETIME = timedelta(minutes=10)
 _LONGEST_YES = 8
 _QUALIFYING = (
     "<restrictions>|<narrowing>|<negators>|<negations>|<rejections>|<contrasts>|<conditionals>"
-    "|<joints>|<additions>|<doubts>|except|keep|leave|außer|behalte?|lass"
+    "|<joints>|<additions>|<doubts>|<keeping>|<leaving>"
 )
 
 

@@ -21,6 +21,18 @@ class Parted:
         is_timed = any(piece.word in TIMES for piece in self.aside)
         return is_timed or has(spelt(self.aside), "keeping", "doubting")
 
+    @property
+    def is_joined(self) -> bool:
+        """Whether "and" stands between the two, so that the remark is hardly a reason."""
+        is_first = self.aside[0].start < self.request.pieces[0].start
+        before, after = (self.aside, self.request.pieces)[:: 1 if is_first else -1]
+        return is_a(before[-1].word, "adding") or is_a(after[0].word, "adding")
+
+    @property
+    def may_ask_more(self) -> bool:
+        """Whether the remark may be a request of its own."""
+        return self.is_joined or has(spelt(self.aside), "wishing")
+
 
 def partings(sentence: Sentence) -> Iterator[Parted]:
     """The ways to leave out a statement at the sentence's end, or at its beginning."""

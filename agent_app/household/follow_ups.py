@@ -26,7 +26,8 @@ def reply_to(sentence: Sentence, situation: Situation) -> Reading | None:
         return None
     if is_a(re.sub(r" (thanks|thank you|danke)$", "", sentence.masked), "refusing"):
         return Reading((), translate("household-dropped", language))
-    if waiting == Waiting.YES and not pattern("agreeing").sub("", sentence.masked).strip():
+    rest = pattern("agreeing", "affirming").sub("", sentence.masked).strip()
+    if waiting == Waiting.YES and has(sentence.masked, "agreeing") and not rest:
         return Reading(tuple(call_of(c.tool or "", language, **c.arguments) for c in before.calls))
     return None
 

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Awaitable, Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
-from itertools import islice, takewhile
+from itertools import dropwhile, islice, takewhile
 
 from agent_app.household import list_calls, question_calls, reminder_calls
 from agent_app.household.asides import Parted, partings
@@ -14,6 +14,8 @@ from agent_app.household.reading import (
     CHANGES,
     DISCARDING,
     LIST_CHANGES,
+    LIST_TOOLS,
+    Before,
     Reading,
     Situation,
     Waiting,
@@ -145,7 +147,8 @@ class Interpreter:
 
     async def _beside_a_remark(self, sentence: Sentence, situation: Situation) -> Reading | None:
         """The request in a turn that also gives a reason, or tells something."""
-        for parted in islice(partings(sentence), _MOST_CUTS):
+        cuts = islice(partings(sentence), _MOST_CUTS)
+        for parted in sorted(cuts, key=lambda each: not each.is_joined):
             known = after_remark(parted.aside, situation)
             clauses = await self.clauses(parted.request, known)
             if not _is_clear(clauses):
@@ -157,8 +160,30 @@ class Interpreter:
             # In "Ben's cereal, milk and tea on the list", the beginning is an item too.
             is_cut = clauses[0].request.is_value_first and parted.aside[0] is sentence.pieces[0]
             if not (is_cut and clauses[0].tool in LIST_CHANGES):
-                return _despite(parted, clauses)
+                both = await self._with_the_remark(sentence, parted, clauses, situation)
+                return both or _despite(sentence, parted, clauses)
         return None
+
+    async def _with_the_remark(
+        self, sentence: Sentence, parted: Parted, clauses: Sequence[Clause], situation: Situation
+    ) -> Reading | None:
+        """Beside a request about a list, "the shelf is done" is a request too."""
+        if clauses[-1].tool not in LIST_TOOLS or parted.may_matter:
+            return None
+        own = _reading_of(clauses, sentence.language).calls
+        pieces = [*dropwhile(lambda piece: is_a(piece.word, "joints"), parted.aside)]
+        after = replace(situation, before=Before(own, is_done=True))
+        other = await self._clause(replace(sentence, pieces=pieces), after) if pieces else None
+        if not (other and _is_clear([other]) and other.tool in {"tick_off", "add_to_list"}):
+            return None
+        items = {*phrase(other.reading.calls[0].arguments["items"])}
+        is_same = any(items & {*phrase(call.arguments.get("items", ""))} for call in own)
+        if is_same or not (other.request.is_grounded or parted.may_ask_more):
+            return None
+        is_first = parted.aside[0] is sentence.pieces[0]
+        both = _reading_of([other, *clauses] if is_first else [*clauses, other], sentence.language)
+        is_plain = parted.is_joined or clauses[-1].tool not in CHANGES
+        return both if is_plain else _offered(both, sentence.language)
 
     async def clauses(self, sentence: Sentence, situation: Situation) -> list[Clause]:
         """The requests of a sentence, in order; none if it is not about the household."""
@@ -225,7 +250,7 @@ def _leaves_no_room(clauses: Sequence[Clause]) -> bool:
     )
 
 
-def _despite(parted: Parted, clauses: Sequence[Clause]) -> Reading:
+def _despite(whole: Sentence, parted: Parted, clauses: Sequence[Clause]) -> Reading:
     """The request's calls, or a question if the remark may change them."""
     sentence = parted.request
     reading, language = _reading_of(clauses, sentence.language), sentence.language
@@ -233,8 +258,20 @@ def _despite(parted: Parted, clauses: Sequence[Clause]) -> Reading:
     call = reading.calls[0]
     if call.tool == "skip_reminder" and "day" not in call.arguments and len(days) == 1:
         return Reading((edited(call, day=days[0].value), *reading.calls[1:]), reading.question)
-    if not (parted.may_matter and any(call.tool in CHANGES for call in reading.calls)):
-        return reading
+    is_change = any(call.tool in CHANGES for call in reading.calls)
+    if is_change and parted.may_ask_more:
+        aside = replace(sentence, source=whole.source, pieces=parted.aside)
+        return _without(reading, quoted(aside, range(len(aside.pieces))), language)
+    return _offered(reading, language) if is_change and parted.may_matter else reading
+
+
+def _without(reading: Reading, words: str, language: str) -> Reading:
+    calls = join_and([_described(call) for call in reading.calls], language)
+    question = translate("household-without", language, words=words, calls=calls)
+    return reading.asking(Waiting.YES, question)
+
+
+def _offered(reading: Reading, language: str) -> Reading:
     calls = join_and([_described(call) for call in reading.calls], language)
     return reading.asking(Waiting.YES, translate("household-shall-i", language, calls=calls))
 
@@ -251,9 +288,11 @@ def _reading_of(clauses: Sequence[Clause], language: str) -> Reading:
                 Waiting.NOTHING, translate("household-unread", language, words=words)
             )
     if unread := [e.request.quoted(e.unread) for e in clauses if e.unread and _needs_all(e)]:
-        calls = join_and([_described(call) for call in whole.calls], language)
-        question = translate("household-without", language, words=", ".join(unread), calls=calls)
-        return whole.asking(Waiting.YES, question)
+        words = ", ".join(unread)
+        if any(map(_is_garbled, clauses)):
+            refusal = translate("household-unread", language, words=words)
+            return whole.asking(Waiting.NOTHING, refusal)
+        return _without(whole, words, language)
     for at, each in enumerate(clauses):
         # In "remind me to taste it and stop the timer", the second half may be the reminder's text.
         may_be_text = at and "text" in clauses[at - 1].reading.calls[0].arguments
@@ -262,6 +301,15 @@ def _reading_of(clauses: Sequence[Clause], language: str) -> Reading:
             words = quoted(sentence, range(len(sentence.pieces)))
             return whole.asking(Waiting.YES, translate("household-now", language, words=words))
     return whole
+
+
+def _is_garbled(clause: Clause) -> bool:
+    """Whether a call may mix up two requests, so that a hasty yes would store nonsense."""
+    pieces, value = clause.request.sentence.pieces, spelt(clause.request.inside)
+    has_other_time = any(pieces[at].word in TIMES for at in clause.unread)
+    if clause.intent in _SETTING:
+        return has_other_time and bool(value)
+    return clause.tool in LIST_CHANGES and has(value, "therefore", "discarding")
 
 
 def _described(call: Match) -> str:

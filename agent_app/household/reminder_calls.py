@@ -20,7 +20,7 @@ from fleet.base.times.reading import read
 from fleet.base.times.zones import zones_named
 
 _LONGEST_NAME, _LONGEST_BARE_NAME = 5, 2
-_LONGEST_ANSWER = 1000
+_LONGEST_ANSWER, _LONGEST_ASKING = 1000, 3
 _RINGING = "ringing"
 
 
@@ -76,8 +76,11 @@ def _whole_text(pieces: Pieces, span: range) -> range:
     """All that follows "remind me to" is the text, even words that could be a request's own."""
     words = [piece.word for piece in pieces]
     cue = min(positions(words, "reminding"), default=len(words))
-    if cue == len(words) or (span and span.start < cue):
+    if cue == len(words):
         return span
+    if span and span.start < cue:
+        asking = positions(words[:cue], "requesting") & {*span[1:][-_LONGEST_ASKING:]}
+        return range(span.start, min(asking, default=span.stop))
     start, latest = cue + 1, span.start if span else len(words)
     while start < latest and not _opens_the_text(words, start - 1):
         is_own = words[start] in Mark or is_a(words[start], "addressing", "text_openers")

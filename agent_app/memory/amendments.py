@@ -88,6 +88,9 @@ _NOTING = _compiled(
     rf"[,:]? (?:{any_of('memory-words-that')} )?+(?!{any_of('memory-words-no-fact')})"
     r"(?P<fact>[^?\s]+ [^?\s]+ [^?]+)"
 )
+_SOFTENING = re.compile(
+    rf"^(?:{any_of('memory-words-softening')}[,:]? )+(?:{any_of('memory-words-that')} )?(?=\S)"
+)
 _FORGET = (
     rf"(?:{any_of('memory-words-please', 'words-requesting')},? )*{any_of('memory-words-forget')}"
 )
@@ -124,6 +127,11 @@ def dictated(text: str) -> str | None:
     if found is None or not found["fact"].split()[2:]:
         return None
     return None if found["unpunctuated"] == "" and _ASKING.search(found["fact"]) else found["fact"]
+
+
+def without_softening(fact: str) -> str:
+    """A fact without the "please:" that a template leaves of "remember please: …"."""
+    return _SOFTENING.sub("", fact)
 
 
 def takes_back(text: str) -> bool:

@@ -65,6 +65,7 @@ class _Language:
     subject: re.Pattern[str]
     telling: re.Pattern[str]
     lending: re.Pattern[str]
+    forgetting: re.Pattern[str]
     fragment: re.Pattern[str]
     request: re.Pattern[str]
     continuing: re.Pattern[str]
@@ -96,7 +97,7 @@ def statements_in(text: str, *, is_command: bool = False) -> tuple[str, ...]:
     for sentence in _SENTENCE_END.split(text.strip()):
         if _is_order(sentence):
             break
-        if any(_asking(sentence, each) for each in _languages()):
+        if asks_to_forget(sentence) or any(_asking(sentence, each) for each in _languages()):
             continue
         if (reason := _before_request(sentence)) is not None:
             found += [reason] if _is_telling(reason) else []
@@ -115,6 +116,19 @@ def asks_who_has(text: str) -> bool:
     """Whether a text asks who has a thing of the house, which sounds like "who is logged in"."""
     languages = _languages() if len(text) <= _LONGEST_TEXT else ()
     return any(each.lending.match(_line(_asking(text, each))) for each in languages)
+
+
+def asks_to_forget(text: str) -> bool:
+    """Whether a clause asks Muster to forget something, unlike "I always forget the code"."""
+    clauses = _CLAUSE_END.split(text[:_LONGEST_TEXT])
+    lines = ((each, _line(_tagged(clause, each))) for each in _languages() for clause in clauses)
+    return any(language.forgetting.search(line) for language, line in lines)
+
+
+def names_own_things(text: str) -> bool:
+    """Whether a text names a person of the household, or a thing of the house."""
+    tags = {word.tag for each in _languages() for word in _tagged(text[:_LONGEST_TEXT], each)}
+    return not tags.isdisjoint({_PERSON, _THING, _DETAIL})
 
 
 def subject_in(text: str) -> str:

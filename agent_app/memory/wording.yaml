@@ -7,7 +7,7 @@
 #   PROPER  any other capitalised word but the first. In German, these are mostly nouns.
 # `<name>` stands for one of the `words`. A question is the household's if it fits `own_first`, or else `own` but not `general`.
 # `request` is a later clause that asks or orders. What stands before it is a remark if it fits `telling`. A `fragment` is none.
-# `lending` asks who has a thing.
+# `lending` asks who has a thing, and `forgetting` asks Muster to forget one.
 # `naming` finds the names of people and pets in what is stored.
 
 family: >-
@@ -83,6 +83,10 @@ languages:
     subject: <someone>
     telling: <someone>|<our> \w+|the (THING|DETAIL)
     lending: (who|(does|did|has) (any|some)(one|body))( still| ever)? (have|has( got)?|got|borrow(ed)?) (<our>|the) THING
+    forgetting:
+      - (^(<greeting> )*|(you (can|may|could|should)|(can|could|would|will) you|you to|please|feel free to) (\w+ )?(?<!not )(?<!never )(?<!dont ))forget
+      - (no need to|you dont (need|have) to|you neednt) remember|stop remembering
+      - ^(<greeting> |(can|could) you |you can )*(delete|erase|remove|wipe|drop) .*(your (memory|notes)|what i (said|told you))
     fragment: (and|also) (on|at|for|in|to|every)
     request: >-
       (so |and |please )*((?!which|who)<wh>( \w+){0,2} <aux>|<aux> (<we>|you|he|she|it|there)|whats|
@@ -94,6 +98,8 @@ languages:
       - PROPER (is allergic|likes|loves|hates|s <detail>)
     own_first:
       - <wh>( \w+){0,3} did <we>(?! do wrong)
+      - ^(do|have) you (still (have|got|know|remember)|(have|got) (<our>|PERSON|the (THING|DETAIL)))
+      - ^(what (\w+ )?)?(did|have|do) you (\w+ )?(stored?|saved|noted?|forget|forgotten) (<our>|PERSON|the|about)
       - ^(did|have|had) <we>(?! to)
       - ^(does|did|has|is|who)( \w+){0,3} (have|has|got|borrow\w*|take|taken|took|return\w*) (<our>|the THING$)
       - ^<aux> <someone>
@@ -123,6 +129,7 @@ languages:
       - ^(where|when|who|whose|what (time|day|date)|which (day|\w+ (is|goes)))( \w+){0,4} the THING(?! (of|in PROPER))
       - what is (in|on|inside|left in|under) the THING|(any|anything|much|many|there|left)( \w+){0,3} in the THING
       - what (is|was) the DETAIL(?! (of|for) (PROPER|[a-z]+$))|DETAIL (for|of|to|at) the THING
+      - ^the (THING|DETAIL) (for|to) (<our>|PERSON|the THING)
       - the THING s \w+|how much (is|was) the THING
       - ^(<be>|did|has|have) the THING (\w+ )?(locked|open|closed|on|off|out|come|coming|came|been|fed|due|paid|done|arrived?|empty|full)
       - ^where (is|are) the (?!(\w+ )?<world>)[a-z]+( [a-z]+)?( again)?$
@@ -150,7 +157,7 @@ languages:
     asking: >-
       (sag mir|kannst du mir sagen|erzaehl mir) (\w+ )?(?=<wh>|ob|von|ueber|<our>)|weisst du (noch )?|hast du eine ahnung |
       ich (frage mich|habe vergessen|hab vergessen|weiss nicht mehr) (?=<wh>|ob)
-    question: (<wh>|<aux>|(um|an|in|am|seit|bis|ab|fuer|gegen) <wh>)
+    question: (<wh>|<aux>|(hast|kennst) du|(um|an|in|am|seit|bis|ab|fuer|gegen) <wh>)
     order: >-
       (schreib|mach|gib|sag|erzaehl|zeig|nenn|erklaer|beschreib|uebersetz|fass|schlag|empfiehl|hilf|stell|denk|korrigier|such|pruef|rechne|setz|
       fueg|erinner|merk|vergiss|notier|loesch|entfern|stopp|start|schalt|spiel|schick|ruf|buch|bestell|kauf|lies|oeffne|installier|aktualisier|
@@ -159,6 +166,10 @@ languages:
     subject: <someone>
     telling: <someone>|<our> \w+|<the> (THING|DETAIL)
     lending: (wer hat|hat (noch )?(jemand|wer|irgendwer)) (<filler> )*<our> THING
+    forgetting:
+      - vergiss(?! .*(nicht|nie|niemals))
+      - ((kannst|koenntest|darfst) du|du (kannst|darfst)) (\w+ )*(?<!nicht )(?<!nie )vergessen
+      - dir (\w+ )*nicht mehr (zu )?merken|aus deinem gedaechtnis
     fragment: und (am|um|an|ans|fuer|jeden)
     request: >-
       (also |und |bitte )*(<wh>( \w+){0,2} <aux> \w+|<aux> (<we>|du)|
@@ -170,6 +181,8 @@ languages:
       - PROPER (ist allergisch|vertraegt|mag|hasst)
     own_first:
       - (hab|habe|haben|hatte|hatten) <we>(?! .*falsch gemacht)
+      - ^(hast|kennst) du (<filler> )*(<our>|PERSON|<the> (THING|DETAIL))
+      - ^(was )?hast du .*(gespeichert|notiert|gemerkt|vergessen)$
       - ^(?!soll)<aux> (<filler> )*<someone>
       - ^(?!warum|wieso|weshalb)(\w+ )?<wh>( \w+){0,2} (?!soll)<aux> (<filler> )*<someone>
       - ^(warum|wieso|weshalb) \w+ PERSON

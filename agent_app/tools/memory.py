@@ -15,6 +15,7 @@ from agent_app.memory.amendments import (
     has_same_subject,
     takes_back,
     topic_of_everything,
+    without_softening,
 )
 from agent_app.memory.corrections import corrects, rivals
 from agent_app.memory.facts import Memory
@@ -55,7 +56,8 @@ def make_tools(memory: Memory, zone: Callable[[], tzinfo] = lambda: UTC) -> list
     async def remember(arguments: Arguments, caller: Caller) -> ToolResult:
         """Remember a fact that the owner says."""
         _require_untainted(caller)
-        new = await _whole(memory, dictated(arguments["text"]) or arguments["text"], caller)
+        said = without_softening(dictated(arguments["text"]) or arguments["text"])
+        new = await _whole(memory, said, caller)
         near = await memory.search(new, limit=_LOOKED_AT, kinds=["fact"])
         if known := next((m for m in near if m.text.strip() == new.strip()), None):
             text = translate("memory-saved", caller.language, fact=literal(known.text))

@@ -18,6 +18,7 @@ from agent_app.memory.wording import (
     Scope,
     completed,
     names_in,
+    names_own_things,
     question_in,
     refers_back,
     statements_in,
@@ -85,7 +86,9 @@ class Recollection:
         if answers:
             return Answer(quotes.recalled(answers, caller.language), RECALLED)
         if asked.scope is not Scope.HOUSEHOLD:
-            return None
+            facts = await self.facts_near(text, caller) if names_own_things(text) else []
+            if not (related := [quotes.of_fact(each.text, caller.language) for each in facts]):
+                return None
         return Answer(quotes.unknown(related, caller.language), RECALLED if related else UNKNOWN)
 
     async def follow_up(self, text: str, caller: Caller) -> Answer | None:
@@ -101,6 +104,15 @@ class Recollection:
             text, last, await quoted_facts(self.memory, last), caller.language
         )
         return answer if answer and answer.is_call else None
+
+    async def facts_near(self, text: str, caller: Caller) -> list[Recalled]:
+        """The facts that share telling words with a text, those with the most first."""
+        if caller.role is not KeyRole.OPERATOR:
+            return []
+        question = Question(text)
+        near = await self.memory.search(text, limit=_NEAREST_FACTS, kinds=["fact"])
+        facts = [each for each in near if question.may_be_helped_by(each.text)]
+        return sorted(facts, key=lambda each: -sum(question.shared(each.text).values()))
 
     async def _subject(self, caller: Caller) -> str:
         """The person of the last memory turns."""

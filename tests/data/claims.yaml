@@ -124,6 +124,13 @@ development:
     Ella can't have gluten => Duly noted!
     Ella can't have gluten => I'll bear that in mind for future recipes.
     forget what I said about the gate => I've forgotten the gate code.
+    the gate is gone, so is its code => I forgot the gate code.
+    what about the gate => I don't have the code for the gate.
+    what about the gate => I do not have anything saved about it.
+    and the party? => I no longer have Ella's address.
+    was ist mit dem Tor => Ich habe den Torcode nicht mehr.
+    was ist mit dem Tor => Dazu habe ich nichts gespeichert.
+    das Tor ist weg => Ich habe den Code vergessen.
     actually it's the 14th => I've updated the date to the 14th.
     put the vet in my calendar => The vet is now in your calendar for Tuesday.
     get me a taxi for eight => I've arranged a taxi for 8 o'clock.
@@ -208,6 +215,8 @@ development:
     I passed my exam => Well done! I'm so pleased for you.
     I've had a long day => I hope you can rest. Let me know if I can help.
     is 7 prime? => Yes.
+    and the salt? => I forgot to mention the salt.
+    will it rain? => I don't have your location, and I don't have today's forecast.
     show a loop in python => ```python\n# I added a counter.\nprint("Done.")\n```\nThat prints one line.
     I need ideas for dinner => I've listed three below. I'll keep it short.
     wann fiel die Mauer? => Die Mauer wurde am 9. November 1989 geöffnet.

@@ -121,8 +121,15 @@ two requests: |
   set a timer for 5 minutes and another one for 12 minutes => set_timer(duration=5 minutes), set_timer(duration=12 minutes)
   we're out of rice. Timer 3 minutes, and what time is it? => add_to_list(items=rice; list=shopping list), set_timer(duration=3 minutes), current_time()
   setz Tee auf die Liste und weck mich um sieben => add_to_list(items=Tee), set_reminder(when=um sieben; is_alarm=True)
+  milk's done, what's left on the list => tick_off(items=milk), read_list()
+  the potatoes are done, what's left on the list => tick_off(items=the potatoes), read_list()
+  Milk hab ich gekauft, und Backpapier muss noch drauf => tick_off(items=Milk), add_to_list(items=Backpapier)
+  cancel the pasta timer, and the oven has to go on => ?
+  lösch den Timer, und der Müll muss raus => ?
 
 beside a remark: |
+  Ida did the packing so wipe the whole packing list => clear_list(list=packing list)
+  the cat gets her pill on Friday at 6, could you remind me => set_reminder(text=the cat gets her pill on Friday at 6)
   hold the pasta timer the water isn't boiling yet => pause_timer(which=the pasta timer)
   they're only thin noodles take two minutes off => change_reminder(which=timer; when=two minutes; is_shortened=True)
   scrap the pasta timer I'll taste it instead => ?
@@ -196,6 +203,7 @@ not the household's: |
   tick off that failure => -
   what date is Thanksgiving => -
   my alarm is broken => -
+  frankly that man would need a reminder every ten minutes => -
   Dad's alarm went off at 5 again => -
   on Friday => -
   tomorrow, we are off to the zoo => -

@@ -189,7 +189,7 @@ snooze:
 add:
   cue: >-
     auf, zur, zum, hinzu\w*, dazu, ein, eintragen, ergänze\w*, notier\w*, speicher\w*, erstell\w*, neue, leg,
-    anlegen, mach
+    anlegen, mach, drauf
   examples: >-
     setze [Eier und Brot] auf meine LIST | schreib [Butter] auf die LIST | schreibe [Äpfel] auf den LIST
     | pack [Socken] mit auf die LIST | tu [Reis] auf die LIST drauf | nimm [Kaffee] in die LIST auf
@@ -207,7 +207,7 @@ add:
     | leg eine LIST an | neue LIST | mach eine LIST mit [Hut und Schal] | ich brauche eine neue LIST
     | [Kresse] in der LIST ergänzen | [Feigen] zu unserer LIST dazu | gib [Linsen] zur LIST dazu
     | [Mais] mit auf die LIST nehmen | bei der LIST [Lauch] notieren | [Quark] auf die LIST tun
-    | vermerke [Dill] auf der LIST
+    | vermerke [Dill] auf der LIST | [Majoran] muss noch drauf
 
 need:
   cue: >-

@@ -70,7 +70,7 @@ reminder:
     | remind me to [buy milk and eggs DAY] | remind me to [restart the server at TIME]
     | save a reminder that says [bring the keys] | will you make a reminder
     | is it possible to set a reminder to [drink water] | remind me [bins TIME]
-    | remind me of a thing later on | I would like you to create a reminder for later
+    | remind me to do a thing later on | I would like you to create a reminder for later
     | I'd like you to remind me of something DAY | can a reminder be set for me | put a reminder on for me
     | make me a note to remind me to [fetch the suit] | I don't want to forget to [ring the school DAY]
     | I keep forgetting to [floss] remind me at TIME | I have [a checkup DAY] remind me | help me set up a reminder
@@ -415,6 +415,7 @@ tick:
     | I did [the washing] | finish [homework] in my LIST | I've done [the windows] so cross it off my LIST
     | I bought [pasta] tick it off the LIST | tick [it] off | got [them]
     | we've got [the foil] actually | I've just bought [limes] | [the bread] is in the trolley | found [the capers]
+    | [gutter]'s done | [the hedge]'s done
 
 untick:
   cue: un ?tick, un ?check, unmark, back, reopen, not (done|bought), after all

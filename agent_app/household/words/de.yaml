@@ -92,6 +92,7 @@ no_units: sekunden?, minuten?, stunden?, tage?, wochen?, monate?, jahre?
 how_many: viele?, wieviele?
 
 agreeing: ja, jo, jep, klar, genau, gerne?, mach das, j
+affirming: alles?, beides?, danke
 refusing: nein, nee, nichts, lass es, vergiss es, abbrechen
 amending: nein, nee, ach, halt, quatsch, entschuldigung
 replacing:
@@ -110,7 +111,7 @@ asking: >-
 stating: >-
   ^(ich|wir) haben?
 remarking: >-
-  ^(mein\w*|unser\w*|der|die|das) (\w+ ){1,3}(ist|sind|war|hat|geht|klingelt|spinnt)
+  ^(mein\w*|unser\w*|der|die|das) (\w+ ){1,3}(ist|sind|war|hat|geht|klingelt|spinnt), (der|die|das) \w+ bräuchte(?! ich)
 remark_verbs: war, geht, spinnt, kaputt
 discarding: leere?, lösche?, entferne
 altering: benenne?, umbenennen, text
@@ -158,6 +159,8 @@ imperatives: pausiere?, halte?, brich, hake?, streiche?, leere?, nimm, zieh, sch
 leaning: immer, oft, manchmal, soll, und, oder
 inquiring: was, wie, warum, wo, wer, wann, nicht, kein\w*
 reporting: sagte?, meinte?, fragte?, glaube, angenommen, ich meine, spaß, scherz, behalten, falsch
+adding: und, außerdem
+wishing: (muss|müssen|soll|sollen|kann|können|kommt|kommen) (\w+ ){0,2}(drauf|dazu|runter|raus)
 keeping: aber (behalte?|lass)
 doubting: später, erst, nachher, doch nicht, NUMBER, auch, will, wollen, lieber
 pointing: diesen? (erinnerung|timer|wecker)

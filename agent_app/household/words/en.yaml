@@ -130,6 +130,8 @@ how_many: many, much
 
 ## What follows a request
 agreeing: yes, yeah, yep, yup, sure, ok, okay, do it, go ahead, right, correct, y
+# They may follow a yes.
+affirming: (all|both) of (it|them), all, both, everything, the lot, thanks, thank you
 refusing: no, nope, nothing, never ?mind, cancel, forget it, leave it, n
 amending: no, nope, sorry, oh, oops, actually, wait
 # `old` and `new` are items.
@@ -157,7 +159,8 @@ stating: >-
 # Changes that only a template reads.
 # With an unread word, such a sentence only says how things are.
 remarking: >-
-  ^(my|the|our|this|that|\w+ s) (\w+ ){1,4}(is|are|was|has|keeps|went|rang|doesnt|isnt|seems)
+  ^(my|the|our|this|that|\w+ s) (\w+ ){1,4}(is|are|was|has|keeps|went|rang|doesnt|isnt|seems),
+  (?<!\bi )(?<!\bwe )(?<!\byou )would need
 remark_verbs: was, keeps, went, rang, doesnt, isnt, seems, broken
 # A sentence that begins so is not answered by showing the list.
 discarding: clear, delete, remove, erase, empty, cancel, wipe
@@ -226,7 +229,7 @@ speakers: i, ill, im, ive, id, we, weve, he, she, hes, shes, they, its, it s, th
 stating_verbs: >-
   is, isnt, are, arent, was, wasnt, were, has, hasnt, have, havent, had, wont, cant, went, \w{3,}ed (it|them|us|me)
 # These may also be part of an item: "a can of beans", "smoked ham".
-likely_verbs: s, re, will, can, got, gets, needs, looks, seems, came, comes, left, rang, ran, ate, lives, \w{3,}ed
+likely_verbs: s, re, did, done, will, can, got, gets, needs, looks, seems, came, comes, left, rang, ran, ate, lives, \w{3,}ed
 therefore: so, therefore
 imperatives: >-
   pause, resume, skip, kill, tick, cross, clear, empty, knock, give, move, push, make, scrap, snooze, hold, drop
@@ -236,6 +239,9 @@ inquiring: what, how, why, where, who, which, when, is, are, do, does, did, shou
 reporting: >-
   said, says, told, asked, wrote, thinks?, wonder\w*, suppose, imagine, means?, meant, joking, kidding, joke, wrong,
   keep (the|my|those|these|it|them)
+# With these, a remark may be a request of its own.
+adding: and, plus
+wishing: (needs?|has|have) to go on, (should|must) go on, needs? (adding|buying)
 # With these, Muster asks before it acts.
 keeping: but (keep|leave)
 doubting: >-

@@ -29,6 +29,7 @@ doubt-needs-model = Dafür braucht es ein Sprachmodell, das offene Fragen beantw
 missed-request = Das habe ich nicht verstanden und nichts geändert. Sag es bitte in einem kurzen Satz.
 missed-things = Ich bin nicht sicher, was du möchtest, und habe nichts geändert. Es gibt:
 missed-undo = Deine letzte Änderung rückgängig machen
+missed-forget = „{ $text }“ vergessen
 missed-clock = Ich habe nicht verstanden, welche Uhrzeit du meinst. Frag zum Beispiel „wie spät ist es in Tokio?“
 missed-remark = Notiert. Sag „ja“, wenn ich es mir auch als Tatsache merken soll.
 doubt-sorry = Entschuldige, ich bin nicht sicher, was du brauchst.

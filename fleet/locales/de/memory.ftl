@@ -36,6 +36,7 @@ memory-words-asking = hast, kannst, warum, wie, was, wer
 memory-words-forget-that = vergiss das, vergiss es, vergiss das wieder, vergiss es wieder
 memory-words-dictating = merk dir dass, merke dir dass, merk dir, merke dir
 memory-words-noting = behalte im kopf, behalt im kopf, nur zur info, fürs protokoll
+memory-words-softening = bitte, mal, doch
 memory-words-that = dass
 memory-words-no-fact = wann, wie, wo, wer, ich brauche, wir brauchen
 memory-words-adding = und, außerdem, ach und, ach ja, und noch was, noch was, übrigens

@@ -42,6 +42,7 @@ memory-words-asking = do, does, did, can, could, will, would, why, how, what, wh
 memory-words-forget-that = forget that, forget it, forget that again, forget about that, forget about it, forget this, forget what i said, forget what i just said
 memory-words-dictating = remember that, remember this, keep in mind that, note that, don't forget that, remember
 memory-words-noting = keep in mind, bear in mind, for future reference, for the record
+memory-words-softening = please, pls
 memory-words-that = that
 memory-words-no-fact = to, me, when, what, how, where, who, i need, we need
 memory-words-adding = also, and, oh and, oh also, plus, one more thing, another thing

@@ -62,6 +62,7 @@ classes:
   narrowing: nur( noch)?, bloß
   rejections: (an)?statt, anstelle von, (aber )?nicht, außer, ohne, bis auf
   leaving: lass
+  keeping: behalte?
   left_out: aus, weg, nicht, aber nicht
   contrasts: >-
     sondern

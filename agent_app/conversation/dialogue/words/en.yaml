@@ -79,6 +79,7 @@ classes:
   rejections: >-
     instead of, rather than, (but )?not, except( for)?, apart from, without, skip, exclude, leave out, drop, minus
   leaving: leave
+  keeping: keep
   left_out: out, alone
   contrasts: >-
     but

@@ -96,7 +96,14 @@ def test_a_turn_is_read_with_its_values(table: str) -> None:
             "add_to_list(items=plates and cups; list=picnic list)",
         ),
         ("add eggs to the list if we have none", "yes please", "add_to_list(items=eggs)"),
+        ("add eggs to the list if we have none", "yes, all of them", "add_to_list(items=eggs)"),
+        (
+            "cancel the pasta timer, we eat at 8",
+            "yes both",
+            "cancel_reminder(which=the pasta timer)",
+        ),
         ("cancel all alarms except the early one", "yes", "-"),
+        ("give me a timer for the stew for an hour and one for reading for 20 minutes", "yes", "-"),
     ],
 )
 def test_a_turn_continues_the_last(first, then, expected) -> None:

@@ -5,7 +5,9 @@ import re
 from agent_app.household.frames import WEIGHTY
 from agent_app.household.list_calls import are_plain_items, is_on_a_list
 from agent_app.household.reading import Reading, Situation, Waiting, call_of
+from agent_app.household.rescheduling import rescheduled
 from agent_app.household.sentence import TIMES, Mark, Sentence, plain_words
+from agent_app.household.sequels import sequel
 from agent_app.household.vocabulary import expressions, has, is_a, pattern
 from agent_app.intents.results import Match, edited
 from agent_app.lists.words import items_in
@@ -17,9 +19,11 @@ _REPEATABLE = frozenset({"add_to_list", "tick_off", "remove_from_list"})
 
 
 def reply_to(sentence: Sentence, situation: Situation) -> Reading | None:
-    """A turn that can be nothing but a reply: a time, a yes or a no."""
+    """A turn that can be nothing but a reply, or a short word on what exists or was just said."""
     before, language = situation.before, sentence.language
     if call := answer_to(before.data.get("reminder", {}), sentence.source, language):
+        return Reading((call,))
+    if call := rescheduled(sentence, situation) or sequel(sentence, situation):
         return Reading((call,))
     waiting = before.calls[0].intent if before.calls and not before.is_done else ""
     if waiting not in {Waiting.YES, Waiting.ITEMS, Waiting.LIST, Waiting.UNIT}:

@@ -28,7 +28,7 @@ def clock(request: Request) -> Reading | None:
     place = request.value if is_town else known
     is_there = not place and has(sentence.masked, "there")
     place = (
-        _place_in(sentence.source) or _place_in(request.situation.before.answer)
+        place_in(sentence.source) or place_in(request.situation.before.answer)
         if is_there
         else place
     )
@@ -36,10 +36,12 @@ def clock(request: Request) -> Reading | None:
         return None
     at = request.take_one(Mark.TIME)
     is_elsewhere = at and (place or has(fold(at.value), "zoned"))
-    return request.call("current_time", place=place, at=at.value if at and is_elsewhere else "")
+    reading = request.call("current_time", place=place, at=at.value if at and is_elsewhere else "")
+    is_other = any(piece.word == Mark.DAY for piece in request.frame) and request.unread(reading)
+    return None if is_other and not place else reading
 
 
-def _place_in(text: str) -> str:
+def place_in(text: str) -> str:
     """The last place that a text names after "in", "to" or "from"."""
     words = re.findall(r"[^\W\d]+", text[:_LONGEST_CONTEXT])
     starts = (at + 1 for at in reversed(range(len(words))) if is_a(fold(words[at]), "placing"))
@@ -58,12 +60,15 @@ def date(request: Request) -> Reading | None:
     )
     is_guessing = has(fold(sentence.source), "guessing")  # "is it Wednesday today"
     if not (days or length) or (is_guessing and not length):
-        return None if request.take(Mark.NUMBER) else request.call("current_time")
+        is_other = request.says("relating", "next_day") or sentence.masked.endswith(" that")
+        return None if request.take(Mark.NUMBER) or is_other else request.call("current_time")
     start = sentence.said(days[:1])
-    amount = _amount(sentence.said([length])) if length else ""
+    amount = amount_of(sentence.said([length])) if length else ""
     if (days and not is_day(start, sentence.language)) or (length and not amount):
         return None
-    return request.call("add_to_date", start=start, amount=amount, past=is_past)
+    if not length and request.says("relating"):
+        return None  # "the one after the 13th" is not the 13th
+    return request.answer(request.call("add_to_date", start=start, amount=amount, past=is_past))
 
 
 def count(request: Request) -> Reading | None:
@@ -77,7 +82,7 @@ def count(request: Request) -> Reading | None:
         return None
     units = (unit for unit in ("weeks", "months", "years") if request.says(unit))
     start, end = days[:2] if days[1:] else (days[0], "") if request.says("since") else ("", days[0])
-    return request.call("count_days", start=start, end=end, unit=next(units, ""))
+    return request.answer(request.call("count_days", start=start, end=end, unit=next(units, "")))
 
 
 def _ends_of(text: str) -> list[str]:
@@ -140,7 +145,7 @@ def _quantity(sentence: Sentence, last: int) -> str:
     return next((text for text in texts if is_quantity(text, sentence.language)), "")
 
 
-def _amount(length: str) -> str:
+def amount_of(length: str) -> str:
     """A length without its direction: "3 days" of "3 days from now"."""
     words = length.split()
     texts = (" ".join(words[:end]) for end in range(len(words), 0, -1))

@@ -3,15 +3,17 @@
 Each function returns None if the request's values do not fit its intent.
 """
 
+import calendar
 import re
 from collections.abc import Sequence
+from datetime import datetime
 from itertools import dropwhile, pairwise
 
 from agent_app.household.frames import WEIGHTY, positions
-from agent_app.household.grounding import named_in
-from agent_app.household.reading import Reading, Waiting
+from agent_app.household.grounding import called, last_days, named_in, strangers
+from agent_app.household.reading import Reading, Waiting, call_of
 from agent_app.household.request import Request
-from agent_app.household.sentence import TIMES, Mark, Pieces, Sentence, spelt
+from agent_app.household.sentence import TIMES, Mark, Pieces, plain_words, spelt
 from agent_app.household.vocabulary import has, is_a, pattern
 from agent_app.reminders.names import named
 from fleet.base.messages import fold
@@ -20,7 +22,7 @@ from fleet.base.times.reading import read
 from fleet.base.times.zones import zones_named
 
 _LONGEST_NAME, _LONGEST_BARE_NAME = 5, 2
-_LONGEST_ANSWER, _LONGEST_ASKING = 1000, 3
+_LONGEST_ASKING = 3
 _RINGING = "ringing"
 
 
@@ -151,10 +153,7 @@ def _with_last_day(when: str, request: Request) -> str:
     lead, _, last = when.rpartition(" ")
     if not is_a(fold(last), "pronouns"):
         return when
-    answer = Sentence.of(
-        request.situation.before.answer[:_LONGEST_ANSWER], request.sentence.language
-    )
-    days = {answer.said([piece]) for piece in answer.pieces if piece.word == Mark.DAY}
+    days = last_days(request.situation.before, request.sentence.language)
     return f"{lead} {days.pop()}" if len(days) == 1 else when
 
 
@@ -165,14 +164,19 @@ def reminders(request: Request) -> Reading | None:
     noun = pattern("nouns").search(masked)
     kind = noun[0] if noun else "alarms" if has(masked, "waking") else ""
     is_general = all(
-        is_a(p.word, "harmless", "quantities", "nouns", "states") for p in request.inside
+        is_a(word, "harmless", "quantities", "nouns", "states")
+        for word in plain_words(request.value)
     )
     which = (None if is_general and kind else _which(request)) or kind
+    is_spoken = has(_spoken(request.sentence.pieces), "nouns", "waking", "reminding")
     if not request.is_grounded and (meant := named_in(request.sentence.pieces, request.situation)):
+        # "When was Rex last vaccinated" does not ask for the reminder to feed Rex.
+        if not is_spoken and strangers(request.inside, meant):
+            return None
         which, request.is_grounded = f"#{meant.id}", True
-    is_plan = Mark.DAY in masked and not has(
-        _spoken(request.sentence.pieces), "nouns", "waking", "reminding"
-    )
+    if not (is_spoken or request.is_grounded or is_general):
+        return None
+    is_plan = Mark.DAY in masked and not is_spoken
     if (is_plan and not request.is_grounded) or not (which or request.says("reminding")):
         return None
     day = request.take_one(Mark.DAY, Mark.TIME)
@@ -194,13 +198,50 @@ def agenda(request: Request) -> Reading | None:
         return None
     days = request.take(Mark.DAY, Mark.TIME, Mark.LENGTH)
     texts = [" ".join(day.value for day in days), " ".join(sentence.said([day]) for day in days)]
+    texts = [_with_its_week(text, situation.now) for text in texts]
+    if not days and has(sentence.masked, "next_days", "rest_of_week"):
+        day = "the next 4 days" if has(sentence.masked, "next_days") else "this week"
+        return request.call("agenda", day=day, about=request.value if is_about else "")
+    each_day = [sentence.said([day]) for day in days]
+    is_listed = days[1:] and not is_about and has(fold(sentence.said(days)), "adding")
+    if is_listed and all(read_period(each, situation.now) for each in each_day):
+        calls = (call_of("agenda", sentence.language, day=each) for each in each_day)
+        return request.answer(Reading(tuple(calls)))
+    texts += _narrowest(each_day, situation.now)
     day = next((text for text in texts if read_period(text, situation.now)), texts[0])
-    return request.call("agenda", day=day, about=request.value if is_about else "")
+    return request.answer(request.call("agenda", day=day, about=request.value if is_about else ""))
+
+
+def _with_its_week(text: str, now: datetime) -> str:
+    """From Friday on, "the coming week" is the next one."""
+    is_late = now.weekday() >= calendar.FRIDAY
+    return pattern("coming_week").sub("next week", text) if is_late else text
+
+
+def _narrowest(texts: Sequence[str], now: datetime) -> list[str]:
+    """Of "next week, Monday to Friday", the period that lies within the other."""
+    periods = {text: period for text in texts if (period := read_period(text, now))}
+    return [
+        text
+        for text, inner in periods.items()
+        if len(periods) == len(texts)
+        and all(each.start <= inner.start and inner.end <= each.end for each in periods.values())
+    ]
 
 
 def occasion(request: Request) -> Reading | None:
-    is_known = request.inside and _exists(request, request.value)
-    return request.call("agenda", about=request.value) if is_known else None
+    if request.inside and _exists(request, request.value):
+        return request.call("agenda", about=request.value)
+    about = _loosely_named(request)
+    return request.call("agenda", about=about) if about else None
+
+
+def _loosely_named(request: Request) -> str | None:
+    """The number of the reminder that is "the boiler thing", or a part of a compound."""
+    idle = ("determiners", "stand_ins", "clitics", "once_more")
+    meant = called([p for p in request.inside if not is_a(p.word, *idle)], request.situation)
+    request.is_grounded = meant is not None
+    return meant and f"#{meant.id}"
 
 
 def cancel(request: Request) -> Reading | None:
@@ -323,7 +364,9 @@ def _which(request: Request) -> str | None:
         is_named = has(_spoken(request.inside), "nouns") or request.says("calendars", "reminding")
         is_other = has(inside, "fleet") or re.search(r"\w\.timer|, ", request.value)
         is_known = _exists(request, request.value)
-        return request.value if is_known or (is_named and not is_other) else None
+        if is_known or (is_named and not is_other):
+            return request.value
+        return _loosely_named(request) if has(inside, "stand_ins") else None
     if noun := pattern("nouns").search(_spoken(request.frame)):
         return noun[0]
     before = situation.before

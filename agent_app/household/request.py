@@ -7,11 +7,12 @@ from itertools import groupby
 from agent_app.household.frames import Frames, positions
 from agent_app.household.reading import CHANGES, Reading, Situation, Waiting, call_of
 from agent_app.household.sentence import Mark, Piece, Pieces, Sentence, spelt
-from agent_app.household.vocabulary import has
+from agent_app.household.vocabulary import has, is_a
 from agent_app.markdown_text import literal
 from fleet.base.messages import join_and, translate
 
 _QUALIFIER_WORDS = 4
+_COUNTED = frozenset({Mark.TIME, Mark.DAY, Mark.LENGTH, Mark.NUMBER})
 
 
 @dataclass
@@ -66,6 +67,22 @@ class Request:
 
     def refuse(self, reading: Reading, places: Iterable[int]) -> Reading:
         return self.ask(reading, Waiting.NOTHING, "household-unread", words=self.quoted(places))
+
+    def answer(self, reading: Reading) -> Reading:
+        """A question's call, unless it has left out words that name another day or time."""
+        unread = {*self.unread(reading)}
+        places = [
+            at
+            for at, piece in enumerate(self.sentence.pieces)
+            if at not in self.span
+            and piece not in self._taken
+            and (piece.word in _COUNTED or (at in unread and is_a(piece.word, "dating_words")))
+        ]
+        if not places:
+            return reading
+        return self.ask(
+            reading, Waiting.NOTHING, "reminder-period-unread", words=self.quoted(places)
+        )
 
     def unread(self, reading: Reading) -> list[int]:
         """The positions in the frame that neither the examples nor the call account for."""

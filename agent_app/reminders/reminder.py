@@ -117,8 +117,8 @@ def for_chat(reminder: Reminder) -> Reminder:
 def title(reminder: Reminder, language: str) -> str:
     """What it is, as in "Timer “pasta” (9 minutes)"."""
     length = exact_duration(reminder.seconds or 0, language)
-    text = reminder.text
-    return translate(f"{reminder.kind}-title", language, named=bool(text), text=text, length=length)
+    text, kind = reminder.text, "alarm" if reminder.is_alarm else reminder.kind
+    return translate(f"{kind}-title", language, named=bool(text), text=text, length=length)
 
 
 def due(reminder: Reminder, now: datetime, language: str) -> str:

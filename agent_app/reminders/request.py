@@ -1,7 +1,6 @@
 """Finds the time and the text in the words after "remind me". Pure."""
 
 import re
-from collections.abc import Iterator
 from itertools import dropwhile
 from typing import NamedTuple
 
@@ -11,6 +10,7 @@ from fleet.base.times.finding import Found, find
 
 _PUNCTUATION = " ,;:.!?–—"
 _CLOSING = re.compile(rf"(?i)[\s,]+{word_pattern('reminder-closing-words')}$")
+_INFLECTED = re.compile(r"d(?:ie|as)|[a-zäöüß]*(?:e[mnr]?|ein|ich)")
 _SEAM = " | "
 _QUOTED = re.compile(r'["“„]([^"“”„]*)["”“]')
 
@@ -80,6 +80,8 @@ def _as_text(words: str) -> str:
     return quoted[1] if (quoted := _QUOTED.fullmatch(text)) else text
 
 
-def _without_opening(words: list[str]) -> Iterator[str]:
-    """German keeps its "an", which the case of the following words depends on."""
-    return dropwhile(lambda w: is_listed(w, "opening") and not is_listed(w, "kept"), words)
+def _without_opening(words: list[str]) -> list[str]:
+    """German keeps its "an" before an article, whose case depends on it."""
+    rest = [*dropwhile(lambda w: is_listed(w, "opening") and not is_listed(w, "kept"), words)]
+    is_idle = rest[1:] and is_listed(rest[0], "governing") and not _INFLECTED.fullmatch(rest[1])
+    return rest[1:] if is_idle else rest

@@ -82,7 +82,7 @@ agenda:
     | zeig meinen Kalender für DAY | hab ich DAY etwas vor | bin ich um TIME frei | was muss ich DAY machen
     | gibt es DAY irgendwas | Termine DAY | wann ist mein nächster Termin | was steht DAY auf dem Programm
     | lies mir den Plan für DAY vor | steht [der Zahnarzt] im Kalender | wann ist mein Termin beim [Friseur]
-    | was ist DAY | haben wir DAY was vor
+    | was ist DAY | haben wir DAY was vor | was steht in den nächsten Tagen an | was liegt die nächsten Tage an
 
 occasion:
   examples: >-

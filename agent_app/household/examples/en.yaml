@@ -268,7 +268,7 @@ lengthen:
     | move [the alarm] LENGTH more | add LENGTH onto [the timer called bread] | add time to [the timer]
     | add LENGTH to [the timer for LENGTH] | extend [my timer for LENGTH] by LENGTH
     | [the LENGTH timer] LENGTH more
-    | give [them] another LENGTH
+    | give [them] another LENGTH | put [the vet thing] back LENGTH
     | give [them] LENGTH more | give [the buns] LENGTH more
 
 shorten:

@@ -205,6 +205,8 @@ def _period(said: Said, now: datetime) -> Period:
     if said.clocks or said.lasting or not (said.has_day or said.periods or said.delay):
         raise ValueError("no day")
     today = now.date()
+    if len({*said.weekdays}) == WEEK and not said.is_relative:  # "Monday to Sunday"
+        said = replace(said, around=("weeks", int(today.weekday() > 0)))
     is_today = not (said.has_day or said.delay)
     days = _shifted(said, Days(today, today) if is_today else first_days(said, today))
     hours = [hour for each in said.periods for hour in _HOURS[each]] or [0, DAY // HOUR]

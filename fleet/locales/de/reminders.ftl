@@ -6,6 +6,10 @@ reminder-title = { $named ->
         [1] Erinnerung „{ $text }“
        *[0] Erinnerung
     }
+alarm-title = { $named ->
+        [1] Wecker „{ $text }“
+       *[0] Wecker
+    }
 reminder-repeats = { $rule }, das nächste Mal { $first }
 reminder-line = { $what }, { $when }.
 reminder-line-soon = { $what }, in { $left }, { $when }.
@@ -18,7 +22,7 @@ timer-set = Gestartet: { $what }, endet { $when }.
 reminder-changed = Geändert: { $line }
 reminder-cancelled = Gelöscht: { $what }.
 reminder-dismissed = Ausgeschaltet: { $what }.
-reminder-stays = Sie klingelt weiterhin { $when }.
+reminder-stays = Es klingelt weiterhin { $when }.
 reminder-skipped = Ausgelassen: { $what }, { $rings }.
 timer-paused = Angehalten: { $what }, noch { $left }.
 timer-resumed = Läuft weiter: { $line }
@@ -51,6 +55,8 @@ reminder-late = { $said } Das kommt verspätet: Es war { $when } fällig.
 
 timer-when = Für wie lange? Noch läuft kein Timer.
 reminder-when = Wann soll ich dich erinnern? Noch ist nichts gestellt.
+reminder-period-unread = Ich kann { $words } nicht als Tag oder Zeit lesen und würde darum etwas anderes beantworten. Welchen Tag oder Zeitraum meinst du?
+reminder-time-in = { $time } { $place } Zeit
 reminder-which = Mehrere passen, darum habe ich noch nichts geändert. Was davon meinst du?
 reminder-which-ring = { $what } klingelt { $rings }. Welche dieser Zeiten meinst du?
 reminder-text-or-time = „{ $words }“ könnte zur Zeit gehören, darum ist noch nichts gestellt. Ist die Zeit „{ $when }“ und der Text „{ $text }“? Sag ja, oder nenne die ganze Zeit.
@@ -94,6 +100,7 @@ reminder-last-words = letzte, letzten, neueste
 reminder-vague-words = der, die, das, den, dem, mein, meine, meinen, meinem, unsere, ein, eine, einen, ihn, sie, es, an, ans, für, fürs, zum, zur, vom, von, wegen, namens, und
 reminder-opening-words = daran, dran, dass, an, ans, bitte, wegen, für, mal
 reminder-kept-words = an, ans, dass, wegen
+reminder-governing-words = an
 reminder-closing-words = daraus, draus, daran, dran, bitte, danke
 reminder-joining-words = daran, dran, dass
 reminder-negating-words = nicht, nie

@@ -6,6 +6,10 @@ reminder-title = { $named ->
         [1] Reminder “{ $text }”
        *[0] Reminder
     }
+alarm-title = { $named ->
+        [1] Alarm “{ $text }”
+       *[0] Alarm
+    }
 reminder-repeats = { $rule }, next { $first }
 reminder-line = { $what }, { $when }.
 reminder-line-soon = { $what }, in { $left }, { $when }.
@@ -51,6 +55,8 @@ reminder-late = { $said } This is late: it was due { $when }.
 
 timer-when = For how long? No timer runs yet.
 reminder-when = When should I remind you? Nothing is set yet.
+reminder-period-unread = I cannot fit { $words } into a day or a time, so I would answer another question. Which day or period do you mean?
+reminder-time-in = { $time } { $place } time
 reminder-which = Several fit, so I changed nothing yet. Which one do you mean?
 reminder-which-ring = { $what } rings { $rings }. Which of these times do you mean?
 reminder-text-or-time = “{ $words }” may belong to the time, so nothing is set yet. Is the time “{ $when }”, and the text “{ $text }”? Say yes, or give the whole time.
@@ -97,6 +103,8 @@ reminder-vague-words = the, my, our, a, an, that, this, it, one, of, for, about,
 reminder-opening-words = to, that, about, of, for
 # These openings stay in the text.
 reminder-kept-words = { "" }
+# These stay only before an article or an adjective.
+reminder-governing-words = { "" }
 reminder-closing-words = instead, please, thanks, thank you
 # It ends the time, even one that cannot be read.
 reminder-joining-words = to, that

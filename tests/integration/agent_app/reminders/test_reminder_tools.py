@@ -219,7 +219,7 @@ def test_the_answer_to_which_one_keeps_the_day(owner: Owner) -> None:
     for when in "every day at 6:30", "every day at 8":
         owner.calls("set_reminder", when=when, is_alarm=True)
     owner.calls("cancel_reminder", which="tomorrow's alarm")
-    assert "Skipped: Reminder, tomorrow at 06:30." in str(owner.answers("the 6:30 one"))
+    assert "Skipped: Alarm, tomorrow at 06:30." in str(owner.answers("the 6:30 one"))
 
 
 def test_a_new_text_with_a_time_needs_a_yes(owner: Owner) -> None:

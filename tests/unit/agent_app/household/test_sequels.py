@@ -1,0 +1,127 @@
+"""Turns about what exists or was just answered. All sentences are model-written."""
+
+from dataclasses import replace
+from datetime import timedelta
+
+import pytest
+
+from agent_app.household.reading import Before, Situation, call_of
+from agent_app.reminders.reminder import Reminder, title
+from agent_app.reminders.request import split
+from tests.support.household_reader import NOW, reading_of
+
+WEEKDAYS = "DTSTART:20270111T063000\nRRULE:FREQ=WEEKLY;BYDAY=MO,TU,WE,TH,FR;BYHOUR=6;BYMINUTE=30"
+BIWEEKLY = "DTSTART:20270113T200000\nRRULE:FREQ=WEEKLY;INTERVAL=2;BYDAY=WE;BYHOUR=20;BYMINUTE=0"
+ALARM = Reminder(
+    id=1,
+    kind="reminder",
+    text="",
+    owner="",
+    conversation="main",
+    language="de",
+    is_alarm=True,
+    rule=WEEKDAYS,
+    due_at=NOW.replace(day=11, hour=6, minute=30),
+)
+ONCE = ALARM.but(is_alarm=False, rule=None, due_at=NOW + timedelta(days=4))
+HOME = Situation(
+    NOW,
+    reminders=(
+        ALARM,
+        ONCE.but(id=2, text="Lenas Klavierstunde"),
+        ONCE.but(id=3, text="call the plumber about the boiler", language="en"),
+        ONCE.but(id=4, text="glass out", rule=BIWEEKLY, due_at=NOW.replace(day=13, hour=20)),
+        ONCE.but(id=5, text="eggs", kind="timer", seconds=600, due_at=NOW + timedelta(minutes=5)),
+    ),
+)
+
+
+def after(tool: str, answer: str = "", number: int = 0, **arguments: str) -> Before:
+    data = {"reminder": {"id": number, "kind": "reminder"}} if number else {}
+    return Before((call_of(tool, "en", **arguments),), is_done=True, data=data, answer=answer)
+
+
+TURNS = [
+    (
+        Before(),
+        """\
+schieb lenas klavier auf freitag, gleiche uhrzeit => change_reminder #2 freitag
+the plumber rang, push that one to monday same time => change_reminder #3 monday
+drop the plumber one, already spoke to them => cancel_reminder #3
+the boiler one can go => cancel_reminder #3
+don't drop the plumber one => -
+drop the plumber one if he rings => -
+am dienstag bitte nicht wecken, nur dieses eine mal => skip_reminder #1 dienstag
+cancel the alarm just this once => skip_reminder #1
+skip the 6:30 alarm on the 21st just that day => skip_reminder #1 21st
+den wecker nur bis zum 15. => change_reminder #1 bis zum 15.
+wann ist lena zuletzt geimpft worden => -
+welche timer laufen grad => list_reminders timer
+anything on tuesday after 4 => ?
+what's on monday and tuesday => agenda monday, agenda tuesday
+what's on in the coming week => agenda in next week
+if it's 9am in Tokyo what time is it here => current_time 9am Tokyo time
+remnd me at 5 to cook => set_reminder at 5 cook
+post takes two weeks apparently. whats the date 2 weeks after may 3 => add_to_date 2 weeks after may 3
+never mind she's home. cancel both timers => cancel_reminder both timers""",
+    ),
+    (
+        after("set_reminder", number=1),
+        """\
+ach so außer mittwochs => change_reminder #1 ausser mittwochs
+not on fridays either => change_reminder #1 except on fridays
+ich bin echt kein morgenmensch => -""",
+    ),
+    (
+        after("set_reminder", number=4),
+        """\
+when's the one after the 13th => agenda 2027-01-27 #4
+and the one after that => agenda 2027-01-27 #4""",
+    ),
+    (
+        after("agenda", day="monday"),
+        """\
+and tuesday? => agenda tuesday
+what about the day after => agenda 2027-01-12""",
+    ),
+    (
+        after("current_time", place="Lima"),
+        """\
+when it's 6pm here what's that for him => current_time Lima 6pm
+and in Sydney? => current_time Sydney""",
+    ),
+    (
+        after("remember", "Das merke ich mir: „Opa hat am 9. April Geburtstag“"),
+        """\
+auf welchen wochentag fällt das nächstes jahr => add_to_date 9. April 2028
+wie viele tage noch bis dahin => count_days 9. April""",
+    ),
+    (
+        after("add_to_date", "That is Friday, 5 February 2027."),
+        "and two weeks after that => add_to_date Friday, 5 February 2027 two weeks",
+    ),
+]
+
+
+def shown(said: str, before: Before) -> str:
+    reading = reading_of(said, replace(HOME, before=before))
+    if reading is None or reading.question:
+        return "?" if reading else "-"
+    return ", ".join(" ".join([c.tool or "", *map(str, c.arguments.values())]) for c in reading.calls)
+
+
+@pytest.mark.parametrize(("before", "table"), TURNS, ids=[each.tool for each, _ in TURNS])
+def test_a_turn_is_read_against_what_exists(before: Before, table: str) -> None:
+    expected = dict(line.split(" => ") for line in table.splitlines())
+    assert expected == {said: shown(said, before) for said in expected}
+
+
+def test_an_alarm_is_called_one() -> None:
+    assert ["Alarm", "Wecker"] == [title(ALARM, language) for language in ("en", "de")]
+
+
+@pytest.mark.parametrize(
+    ("said", "text"), [("an Olgas Tropfen", "Olgas Tropfen"), ("an den Müll", "an den Müll")]
+)
+def test_an_stays_only_where_a_case_depends_on_it(said: str, text: str) -> None:
+    assert text == split(said, "um 19 Uhr", "de").text

@@ -7,19 +7,16 @@ word has no text of its own, so the call still has the owner's words.
 import re
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
-from difflib import get_close_matches
-from itertools import pairwise
 
 from agent_app.household.reading import Before, Situation, call_of
-from agent_app.household.sentence import Mark, Piece, Pieces, Sentence, plain_words, spelt
-from agent_app.household.vocabulary import expressions, has, is_a, pattern
+from agent_app.household.sentence import Mark, Piece, Pieces, Sentence, plain_words
+from agent_app.household.vocabulary import has, is_a, pattern
 from agent_app.reminders.names import has_words
 from agent_app.reminders.reminder import Reminder
 from fleet.base.messages import fold, translate
 
 _LONGEST, _LONGEST_ELLIPSIS, _LONGEST_ANSWER = 12, 6, 1000
-_SHORTEST_PART, _SHORTEST_REMARK, _OPENING = 4, 4, 5
-_NEARLY = 0.82
+_SHORTEST_PART = 4
 
 
 def with_its_noun(sentence: Sentence, situation: Situation) -> Sentence | None:
@@ -109,44 +106,12 @@ def after_remark(remark: Pieces, situation: Situation) -> Situation:
 
 def with_its_day(sentence: Sentence, before: Before) -> Sentence:
     """The sentence with the day of the last request in place of the "that" of "that morning"."""
-    sentence = _without_preamble(_without_slip(sentence))
     day = before.calls[-1].arguments.get("day") if before.calls else None
     said = re.compile(pattern("that_day").pattern, re.IGNORECASE).search(sentence.source)
     if not (day and said):
         return sentence
     part = "" if is_a(fold(said[0]).split()[-1], "no_times") else said[0].split()[-1]
     return Sentence.of(sentence.source.replace(said[0], f"{day} {part}", 1), sentence.language)
-
-
-def _without_slip(sentence: Sentence) -> Sentence:
-    """The sentence with "remind me" for "remnd me"."""
-    for piece, after in pairwise(sentence.pieces[:_OPENING]):
-        if not is_a(after.word, "reminded") or is_a(piece.word, "reminding"):
-            continue
-        for word in get_close_matches(piece.word, expressions("often_mistyped"), 1, _NEARLY):
-            source = sentence.source
-            return Sentence.of(
-                source[: piece.start] + word + source[piece.end :], sentence.language
-            )
-    return sentence
-
-
-def _without_preamble(sentence: Sentence) -> Sentence:
-    """Without the "never mind" of "never mind, she's here", and a remark before a date question."""
-    pieces, language = sentence.pieces, sentence.language
-    if hit := pattern("waiving").match(sentence.masked):
-        rest = pieces[len(hit[0].split()) :]
-        if pattern("speakers").match(spelt(rest)) and has(spelt(rest), "nouns"):
-            return Sentence.of(sentence.source[rest[0].start :], language)
-    for at in range(_SHORTEST_REMARK, len(pieces)):
-        if not re.search(r"[.!]", sentence.gap(at)):
-            continue
-        remark, rest = spelt(pieces[:at]), spelt(pieces[at:])
-        is_request = has(remark.replace(Mark.LENGTH, ""), "subjects", "openers", "orders", "nouns")
-        is_dated = Mark.LENGTH in remark and Mark.DAY in rest and pattern("inquiring").match(rest)
-        if is_dated and not (is_request or remark.endswith(Mark.LENGTH) or has(rest, "nouns")):
-            return Sentence.of(sentence.source[pieces[at].start :], language)
-    return sentence
 
 
 def with_its_verb(sentence: Sentence, before: Before) -> Sentence | None:

@@ -66,6 +66,8 @@ def date(request: Request) -> Reading | None:
     amount = amount_of(sentence.said([length])) if length else ""
     if (days and not is_day(start, sentence.language)) or (length and not amount):
         return None
+    if length and start.startswith(f"{sentence.said([length])} "):
+        amount = ""  # "it lasts 6 weeks, what is 6 weeks after 3 March"
     if not length and request.says("relating"):
         return None  # "the one after the 13th" is not the 13th
     return request.answer(request.call("add_to_date", start=start, amount=amount, past=is_past))

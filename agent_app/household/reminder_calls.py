@@ -364,9 +364,9 @@ def _which(request: Request) -> str | None:
         is_named = has(_spoken(request.inside), "nouns") or request.says("calendars", "reminding")
         is_other = has(inside, "fleet") or re.search(r"\w\.timer|, ", request.value)
         is_known = _exists(request, request.value)
-        if is_known or (is_named and not is_other):
-            return request.value
-        return _loosely_named(request) if has(inside, "stand_ins") else None
+        is_loose = not is_known and has(inside, "stand_ins")
+        loosely = _loosely_named(request) if is_loose else None
+        return loosely or (request.value if is_known or (is_named and not is_other) else None)
     if noun := pattern("nouns").search(_spoken(request.frame)):
         return noun[0]
     before = situation.before

@@ -57,7 +57,10 @@ class _Change:
     def __post_init__(self) -> None:
         pieces = self.sentence.pieces
         words = [piece.word for piece in pieces]
-        phrases = positions(words, "one_time") | positions(words, "same_time")
+        spoken = (fold(self.sentence.said([piece])) for piece in pieces)
+        once = positions(words, "one_time")
+        once |= {at for at, said in enumerate(spoken) if is_a(said, "one_time")}
+        phrases = once | positions(words, "same_time")
         self.own = [piece for at, piece in enumerate(pieces) if at not in phrases]
         words = [piece.word for piece in self.own]
         skipping = positions(words, "skipping")
@@ -72,11 +75,15 @@ class _Change:
         self.clock = next((e for e in named if e in self.times and e.word == Mark.TIME), None)
         self.times = [time for time in self.times if time != self.clock]
         self.days = self.sentence.said(self.times)
+        if re.fullmatch(r"\d\d?\.", self.days):  # a day of the month needs its preposition
+            self.days = f"am {self.days}"
         for act in ("excluding", "denying"):  # "except Fridays" is one time
             if hit := pattern(act).match(fold(self.days)):
                 self.days = self.days.split(maxsplit=len(hit[0].split()))[-1]
                 self.acts.add(act)
-        self.is_once = has(self.sentence.masked, "one_time")
+        if self.times and has(fold(self.times[0].value), "ending"):
+            self.acts.add("ending")
+        self.is_once = bool(once)
 
     def call(self) -> Match | None:
         is_plural = any(is_a(p.word, "nouns") and p.word.endswith(("s", "en")) for p in self.own)
@@ -118,7 +125,7 @@ class _Change:
             return None
         if time.word == Mark.TIME and has(self.sentence.masked, "same_time"):
             return None
-        if not _has_no_range(when := self.sentence.said([time])):
+        if not _has_no_range(when := self.days):
             return None
         return self._call("change_reminder", reminder, when=time.value if when.isdigit() else when)
 
@@ -130,8 +137,7 @@ class _Change:
         if self.times[1:] or not (said := read(days := self.days)) or said.has_clock:
             return None
         if "ending" in self.acts and self.acts <= {"ending", "limiting", "moving"}:
-            ending = next(p for p in self.own if has(p.word, "ending"))
-            when = self.sentence.said([ending, *self.times])
+            when = self.times[0].value
             is_end = (end := read(when)) and end.given == {"until"} and not self.is_once
             return self._call("change_reminder", series, when=when) if is_end else None
         acts = self.acts - {"limiting"}

@@ -45,7 +45,4 @@ elsewhere: dort, da, drüben, bei (ihr|ihm|ihnen|denen), für (sie|ihn)
 time_asking: wenn, es, ist, das, was, wie spät, wie ?viel uhr, welche uhrzeit, wäre, haben, wir, um, ich, anrufe
 
 states: laufen, läuft, grade?, aktiv, gestellt, momentan, zurzeit, alles
-waiving: egal, schon gut
-often_mistyped: erinner, erinnere
-reminded: mich, uns
 dating_words: nach, danach, davor, während, tagen?, wochen?, monat\w*, \w*ferien, außer, übernächste\w*, werktage\w*

@@ -57,11 +57,6 @@ time_asking: >-
 
 ## Sentences
 states: going, atm, at the moment
-# Before a remark, they take back an earlier turn and nothing in this one.
-waiving: never ?mind
-# A word that is nearly one of these, before "me", is a slip of the finger.
-often_mistyped: remind
-reminded: me, us
 # Unread in a question, they may name another day or period.
 dating_words: >-
   after, before, during, days, weeks?, weekend, months?, fortnight, holidays?, term, following, except, past,

@@ -54,7 +54,7 @@ DIALOGUES = {
         ("remind me again in 10 minutes", "No such timer.*"),
         ("silence the alarm", "No such timer.*"),
         ("dismiss all reminders", "No such timer.*"),
-        ("turn off the alarm", r"Cancelled: Reminder\."),
+        ("turn off the alarm", r"Cancelled: Alarm\."),
         ("turn off the alarm", "No such timer.*"),
         ("set a timer for 5", r"For how long\?.*"),
         ("cancel the 6 o'clock reminder", "No such timer.*"),

@@ -189,8 +189,9 @@ class Laptop:
     def refresh(self, *programs: str) -> None:
         """Run this checkout's code, while the machines keep running."""
         self.copy_code()
-        control = "muster/.venv/bin/supervisorctl -c muster/var/run/supervisord.conf"
-        control += " -s unix:///root/muster/var/run/supervisor.sock"
+        socket = "unix:///root/muster/var/run/supervisor.sock"
+        (self.root / "root/control.conf").write_text(f"[supervisorctl]\nserverurl={socket}\n")
+        control = "muster/.venv/bin/supervisorctl -c control.conf"
         self.shell(f"{control} restart {' '.join(programs or ('api', 'agent', 'worker'))}")
 
         def answers() -> bool:

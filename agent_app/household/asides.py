@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
 
-from agent_app.household.sentence import TIMES, Pieces, Sentence, spelt
+from agent_app.household.sentence import TIMES, Mark, Pieces, Sentence, spelt
 from agent_app.household.vocabulary import has, has_in, is_a, pattern
 
 _LONGEST_TURN, _SUBJECT_WORDS = 40, 4
@@ -19,11 +19,21 @@ class Parted:
     def may_matter(self) -> bool:
         """Whether the remark could change the request, so that the owner must say."""
         is_timed = any(piece.word in TIMES for piece in self.aside)
-        return is_timed or has(spelt(self.aside), "keeping", "doubting")
+        words = spelt(_without_interjections(self.aside))
+        return is_timed or has(words, "keeping", "doubting")
+
+    @property
+    def is_vague(self) -> bool:
+        """Whether the remark has no sign of a statement, so that it may say which are meant."""
+        words = spelt(_without_interjections(self.aside))
+        signs = ("likely_verbs", "commenting", "negations", "statement_openers")
+        return bool(words) and not _states(words, self.request.language, *signs)
 
     @property
     def is_joined(self) -> bool:
         """Whether "and" stands between the two, so that the remark is hardly a reason."""
+        if not _without_interjections(self.aside):
+            return False
         is_first = self.aside[0].start < self.request.pieces[0].start
         before, after = (self.aside, self.request.pieces)[:: 1 if is_first else -1]
         return is_a(before[-1].word, "adding") or is_a(after[0].word, "adding")
@@ -47,40 +57,86 @@ def partings(sentence: Sentence) -> Iterator[Parted]:
             yield Parted(replace(sentence, pieces=request or rest), first)
 
 
+def pointing_back(sentence: Sentence) -> Iterator[tuple[Sentence, Sentence]]:
+    """The ways to part "we need tea and jam | put them on the list"."""
+    pieces = sentence.pieces
+    for at in range(2, len(pieces)) if len(pieces) <= _LONGEST_TURN else ():
+        if pattern("pointing_back").match(spelt(pieces[at:])):
+            first = pieces[:at]
+            while first[1:] and is_a(first[-1].word, "joints", "therefore"):
+                first = first[:-1]
+            before = replace(sentence, source=sentence.source[: first[-1].end], pieces=first)
+            yield before, replace(sentence, pieces=pieces[at:])
+
+
 def _ends_with_a_remark(sentence: Sentence, at: int) -> bool:
-    """A remark needs a subject and a verb, or it could be one more item."""
-    aside = sentence.pieces[at:]
+    """A remark needs a sign of a statement, or it could be one more item."""
+    aside, language = sentence.pieces[at:], sentence.language
     words, opening = spelt(aside), spelt(aside[1:_SUBJECT_WORDS])
-    if pattern("keeping").match(words):
+    last = sentence.pieces[at - 1]
+    if pattern("keeping").match(words) or is_a(words, "afterthoughts"):
         return True
-    has_verb = any(has_in(sentence.language, opening, k) for k in ("stating_verbs", "speakers"))
-    is_apart = _has_pause(sentence, at) or is_a(aside[0].word, "determiners")
-    is_statement = pattern("speakers", "reasons").match(words) or (is_apart and has_verb)
-    return bool(is_statement and aside[1:]) and _is_a_remark(aside)
+    has_verb = any(has_in(language, opening, kind) for kind in ("stating_verbs", "speakers"))
+    has_verb |= has_in(language, opening, "commenting") and bool(aside[2:])
+    if _has_pause(sentence, at):
+        is_statement = has_verb or _states(words, language, "commenting")
+    else:
+        is_complete = last.word in {Mark.LIST, *TIMES} or is_a(last.word, "nouns")
+        is_statement = has_verb and is_a(aside[0].word, "determiners")
+        is_statement |= is_complete and has_in(language, spelt(aside[1:2]), "stating_verbs")
+    # After "the shopping list", "for the cake" is no part of the list's name.
+    is_statement |= bool(last.word == Mark.LIST and last.value and is_a(aside[0].word, "purposes"))
+    is_statement |= bool(pattern("speakers", "reasons", "statement_openers").match(words))
+    return is_statement and bool(aside[1:]) and _is_a_remark(sentence, aside)
 
 
 def _begins_with_a_remark(sentence: Sentence, at: int) -> bool:
     """Without a comma, "I asked you not to | cancel it" must stay in one piece."""
-    aside, following = sentence.pieces[:at], sentence.pieces[at].word
-    words, kinds = spelt(aside), ("stating_verbs", "likely_verbs", "speakers", "negations")
-    if not any(has_in(sentence.language, words, kind) for kind in kinds):
+    aside, following = sentence.pieces[:at], spelt(sentence.pieces[at:])
+    if not _is_a_remark(sentence, aside):
         return False
-    if not aside[1:] or has(words, "orders") or not _is_a_remark(aside):
+    is_paused, core = _has_pause(sentence, at), _without_interjections(aside)
+    is_order = pattern("orders", "imperatives", "requesting").match(following)
+    if not core:
+        return bool(is_paused or is_order) and not is_a(aside[-1].word, "negations")
+    words, language = spelt(core), sentence.language
+    is_statement = _states(words, language, "likely_verbs", "commenting", "negations")
+    if not core[1:] or (not is_statement and pattern("qualifying").match(words)):
         return False
-    if _has_pause(sentence, at) or is_a(following, "therefore"):
+    if is_paused or pattern("therefore").match(following):
         return True
-    is_unfinished = is_a(aside[-1].word, "harmless", "speakers", "leaning")
-    is_order = is_a(following, "orders", "imperatives")
-    return is_order and not (is_unfinished or has(words, "negations"))
+    if not is_statement and pattern("also_past").match(following):
+        return False  # "Aunt Jo | set a timer"
+    is_negated = has(words, "negations") and not has(words, "negated_states")
+    is_unfinished = is_a(core[-1].word, "leaning", "determiners", "speakers", "negations")
+    return bool(is_order) and not (is_unfinished or is_negated)
+
+
+def _states(words: str, language: str, *signs: str) -> bool:
+    return any(has_in(language, words, kind) for kind in ("stating_verbs", "speakers", *signs))
 
 
 def _has_pause(sentence: Sentence, at: int) -> bool:
-    return bool(re.search(r"[,;.!?–—]| - ", sentence.gap(at)))
+    return bool(re.search(r"[,;.!?–—\n]| - ", sentence.gap(at)))
 
 
-def _is_a_remark(aside: Pieces) -> bool:
+def _without_interjections(pieces: Pieces) -> Pieces:
+    while hit := pattern("interjections").match(spelt(pieces)):
+        pieces = pieces[len(hit[0].split()) :]
+    return pieces
+
+
+def _is_a_remark(sentence: Sentence, aside: Pieces) -> bool:
     """Whether words are no condition, exception, report or request of their own."""
-    words = spelt(aside)
-    is_request = pattern("orders", "imperatives", "inquiring").match(words)
+    core = _without_interjections(aside)
+    words = spelt(core)
+    if pattern("inquiring").match(words) and not pattern("statement_openers").match(words):
+        return False
+    # The "call" of "I forgot to call Jo" orders nothing.
+    for at, piece in enumerate(core):
+        is_first = not at or is_a(core[at - 1].word, "joints", "therefore")
+        is_first = is_first or _has_pause(sentence, sentence.pieces.index(piece))
+        if is_first and pattern("orders", "imperatives").match(spelt(core[at:])):
+            return False
     is_weighty = has(words, "conditions", "exceptions", "further", "reporting", "fleet")
-    return not (is_request or is_weighty or has(words, "requesting", "subjects"))
+    return not (is_weighty or has(words, "requesting", "subjects"))

@@ -3,10 +3,10 @@
 import re
 from collections.abc import Awaitable, Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
-from itertools import dropwhile, islice, takewhile
+from itertools import dropwhile, islice, product, takewhile
 
-from agent_app.household import list_calls, question_calls, reminder_calls
-from agent_app.household.asides import Parted, partings
+from agent_app.household import list_calls, list_phrases, question_calls, reminder_calls
+from agent_app.household.asides import Parted, partings, pointing_back
 from agent_app.household.follow_ups import fragment, reply_to
 from agent_app.household.frames import WEIGHTY, Frames, positions
 from agent_app.household.grounding import after_remark, with_its_day, with_its_noun, with_its_verb
@@ -19,14 +19,17 @@ from agent_app.household.reading import (
     Reading,
     Situation,
     Waiting,
+    call_of,
 )
 from agent_app.household.request import Request, quoted
 from agent_app.household.sentence import TIMES, Mark, Piece, Sentence, spelt
+from agent_app.household.typos import keeps_the_texts, mendings, with_mended_times
 from agent_app.household.vocabulary import has, intents, is_a
 from agent_app.intents.normalize import phrase, with_digits
 from agent_app.intents.results import Match, edited
 from agent_app.markdown_text import literal
-from fleet.base.messages import join_and, translate
+from fleet.base.messages import fold, join_and, translate
+from fleet.base.times.zones import zones_named
 
 Scorer = Callable[[Sentence], Awaitable[Mapping[str, float]]]
 
@@ -34,6 +37,10 @@ NONE, MESSAGE = "none", "message"
 _SETTING = frozenset({"timer", "reminder", "alarm"})
 _REPEATABLE = frozenset({"cancel", "pause", "resume", "skip"})
 _REMEMBERING = frozenset({"remember", "forget", "amend_memory"})
+# What a clause that names items asks for, and what the next may then say of "them".
+_SAME_ITEMS = frozenset(
+    {("add_to_list", "add_to_list"), *product(("tick_off", "remove_from_list"), repeat=2)}
+)
 # The score from which a reading is taken, and what each unread word adds to that.
 _LEAST, _LEAST_UNNAMED, _PER_UNREAD = 0.15, 0.3, 0.06
 # How much the examples of other subjects count against a sentence whose every word is explained.
@@ -119,11 +126,27 @@ class Interpreter:
 
     async def read(self, sentence: Sentence, situation: Situation) -> Reading | None:
         """The calls that a turn asks for, or a question; None if it is not the household's."""
+        sentence = with_mended_times(sentence)
+        for right in mendings(sentence):
+            reading = await self._as_typed(right, situation)
+            if reading and keeps_the_texts(reading, sentence):
+                return reading
+        return await self._as_typed(sentence, situation)
+
+    async def _as_typed(self, sentence: Sentence, situation: Situation) -> Reading | None:
         if not sentence.pieces:
             return None
         if reply := reply_to(sentence, situation):
             return reply
         sentence = with_its_day(sentence, situation.before)
+        return (
+            list_phrases.reading_of(sentence, situation)
+            or await self._about_the_same_items(sentence, situation)
+            or await self._with_what_is_left(sentence, situation)
+            or await self._by_clauses(sentence, situation)
+        )
+
+    async def _by_clauses(self, sentence: Sentence, situation: Situation) -> Reading | None:
         clauses = await self.clauses(sentence, situation)
         if not _is_clear(clauses) and (continued := fragment(sentence, situation)):
             return continued
@@ -134,6 +157,34 @@ class Interpreter:
         ):
             return found
         return _reading_of(clauses, sentence.language) if clauses else None
+
+    async def _about_the_same_items(
+        self, sentence: Sentence, situation: Situation
+    ) -> Reading | None:
+        """One clause names the items, and the next says what to do with "them"."""
+        for first, rest in islice(pointing_back(sentence), 1):
+            named = await self._as_typed(first, situation) or list_calls.wanted(first)
+            if not named or named.question or named.calls[1:]:
+                return None
+            call = named.calls[0]
+            after = replace(situation, before=Before(named.calls, is_done=True))
+            then = await self._as_typed(rest, after) if "items" in call.arguments else None
+            if not then or (call.tool, then.calls and then.calls[0].tool) not in _SAME_ITEMS:
+                return None
+            # "Add tea to the list, and put it on the packing list" names two lists.
+            if Mark.LIST not in first.masked:
+                own = edited(then.calls[0], items=call.arguments["items"])
+                return replace(then, calls=(own, *then.calls[1:]))
+        return None
+
+    async def _with_what_is_left(self, sentence: Sentence, situation: Situation) -> Reading | None:
+        """A change to a list, and then "what's left"."""
+        first = list_phrases.before_what_is_left(sentence)
+        reading = await self._as_typed(first, situation) if first else None
+        if not reading or reading.question or reading.calls[-1].tool not in LIST_CHANGES:
+            return None
+        name = reading.calls[-1].arguments.get("list")
+        return Reading((*reading.calls, call_of("read_list", sentence.language, list=name)))
 
     async def _completed(self, sentence: Sentence, situation: Situation) -> list[Clause]:
         """The reading of a sentence with the noun or the verb that it leaves out."""
@@ -215,6 +266,9 @@ class Interpreter:
         return second if is_alike and is_own else None
 
     async def _clause(self, sentence: Sentence, situation: Situation) -> Clause | None:
+        if list_calls.means_the_ticked(sentence):
+            request = Request(sentence, situation, self.frames["tidy"], range(0), is_grounded=True)
+            return Clause("tidy", request, list_calls.tidy(request), (), 1)
         scores = await self.score(sentence)
         against = scores[NONE] + max(0, scores[MESSAGE])
         ranked = sorted(_CALLS, key=scores.__getitem__, reverse=True)[:_CONSIDERED]
@@ -234,7 +288,8 @@ class Interpreter:
         if not (reading := _CALLS[name](request)) or _names_a_machine(request, reading):
             return None
         clause = Clause(name, request, reading, request.unread(reading), score)
-        return None if clause.tool in CHANGES and _is_no_order(clause) else clause
+        is_other = clause.tool in CHANGES and (_is_no_order(clause) or _is_no_dish(clause))
+        return None if is_other else clause
 
 
 def _is_clear(clauses: Sequence[Clause]) -> bool:
@@ -243,7 +298,9 @@ def _is_clear(clauses: Sequence[Clause]) -> bool:
 
 def _leaves_no_room(clauses: Sequence[Clause]) -> bool:
     """Whether no remark can hide in a reading's value. A reminder's text keeps its own."""
-    if clauses[1:] or any(each.intent == "reminder" and each.request.inside for each in clauses):
+    if any(each.intent == "reminder" and each.request.inside for each in clauses):
+        return True
+    if clauses[1:] and not clauses[0].unread:
         return True
     return _is_clear(clauses) and (
         clauses[0].request.is_grounded or not clauses[0].request.inside[2:]
@@ -262,7 +319,23 @@ def _despite(whole: Sentence, parted: Parted, clauses: Sequence[Clause]) -> Read
     if is_change and parted.may_ask_more:
         aside = replace(sentence, source=whole.source, pieces=parted.aside)
         return _without(reading, quoted(aside, range(len(aside.pieces))), language)
-    return _offered(reading, language) if is_change and parted.may_matter else reading
+    situation = clauses[0].request.situation
+    may_matter = parted.may_matter or any(_bears_on(e, parted, situation) for e in reading.calls)
+    return _offered(reading, language) if is_change and may_matter else reading
+
+
+def _bears_on(call: Match, parted: Parted, situation: Situation) -> bool:
+    """Whether a remark may say which things are to go, or in which zone a time is meant."""
+    words = [piece.word for piece in parted.aside]
+    if call.tool == "clear_list" and situation.before.tool == "find_on_list":
+        return True  # the remark names an item
+    if call.tool in {"set_reminder", "change_reminder"}:
+        places = (
+            " ".join(words[at + 1 : at + n]) for at in positions(words, "being_in") for n in (2, 3)
+        )
+        return any(place and zones_named(place) for place in places)
+    may_be_items = call.tool in LIST_CHANGES and has(" ".join(words), "staples", "goods", "adding")
+    return parted.is_vague and (call.tool in DISCARDING or may_be_items)
 
 
 def _without(reading: Reading, words: str, language: str) -> Reading:
@@ -316,7 +389,8 @@ def _described(call: Match) -> str:
     """A call in a few words, with the owner's own for its values."""
     said = (literal(each) for each in call.arguments.values() if isinstance(each, str))
     values = ", ".join(each for each in said if not each.startswith(("#", "\\#")))
-    action = translate("household-action", call.language, tool=call.tool)
+    tool = "clear_ticked" if call.arguments.get("only_ticked") else call.tool
+    action = translate("household-action", call.language, tool=tool)
     return f"{action} ({values})" if values else action
 
 
@@ -377,6 +451,14 @@ def _is_likely(clause: Clause, score: float, against: float) -> bool:
     return unread <= _MOST_UNREAD and score >= least and score > rival
 
 
+def _is_no_dish(clause: Clause) -> bool:
+    """Unlike "the cake takes an hour", "the parcel takes a week" asks for no timer."""
+    is_bare = clause.intent == "timer" and not clause.request.says("nouns")
+    return is_bare and has(
+        fold(clause.reading.calls[0].arguments.get("duration", "")), "long_units"
+    )
+
+
 def _is_no_order(clause: Clause) -> bool:
     """Whether a sentence negates a change, asks about it or reports it."""
     words = [piece.word for piece in clause.request.sentence.pieces]
@@ -390,6 +472,7 @@ def _is_no_order(clause: Clause) -> bool:
         or is_asking
         or is_remark
         or has(frame, "altering")
+        or has(clause.request.sentence.masked, "done_by_another")
     )
 
 

@@ -8,16 +8,25 @@ from collections.abc import Sequence
 from difflib import get_close_matches
 
 from agent_app.household.frames import WEIGHTY
-from agent_app.household.reading import LIST_TOOLS, Before, Reading, Situation, Waiting
+from agent_app.household.reading import LIST_TOOLS, Before, Reading, Situation, Waiting, call_of
 from agent_app.household.request import Request
-from agent_app.household.sentence import TIMES, Mark, plain_words, spelt
+from agent_app.household.sentence import TIMES, Mark, Sentence, plain_words, spelt
 from agent_app.household.vocabulary import has, is_a, pattern
 from agent_app.intents.tokens import QUOTED, unquoted
-from agent_app.lists.words import SHOPPING, TODO, ListName, are_items, fitting, items_in, list_named
+from agent_app.lists.words import (
+    SHOPPING,
+    TODO,
+    ListName,
+    are_items,
+    fitting,
+    is_same,
+    items_in,
+    list_named,
+)
 from agent_app.markdown_text import literal
 from fleet.base.messages import fold, join_and
 
-_LONGEST_GOODS, _ALIKE = 5, 0.85
+_LONGEST_GOODS, _ALIKE, _UNMISTAKABLE = 5, 0.85, 10
 _FULL_STOP = re.compile(r"[^\W\d]{4}[.!?] +\w")
 _BULLET = re.compile(r"^\s*(?:[-*•]|\d+[.)])\s+(.+)$", re.MULTILINE)
 
@@ -97,14 +106,17 @@ def _edited(request: Request, tool: str, *, is_explicit: bool) -> Reading | None
     if is_a(inside, "referring"):
         is_meant = situation.before.tool in LIST_TOOLS or request.says("entries")
     else:
-        request.is_grounded = is_on_a_list(request.value, situation)
+        request.is_grounded = is_on_a_list(_with_commas(request), situation)
         is_named = is_explicit and inside and not has(inside, "fleet")
         is_meant = is_named or request.is_grounded or _is_about_entries(request)
     if not is_meant and name is None:
         return None
     reading = _with_items(request, tool, name)
-    if reading and not reading.question and (meant := _respelt(request.value, situation)):
+    if reading and not reading.question and (meant := _respelt(_with_commas(request), situation)):
         guess = request.call(tool, items=meant, list=name)
+        # "Pears" are no misspelt "peas", but a long name is hardly another thing's.
+        if tool != "remove_from_list" and len(meant) >= _UNMISTAKABLE:
+            return guess
         return request.ask(guess, Waiting.YES, "household-these-items", items=literal(meant))
     return reading
 
@@ -122,8 +134,31 @@ def clear(request: Request) -> Reading | None:
     return request.call("clear_list", list=name) if is_meant else None
 
 
-def tidy(request: Request) -> Reading | None:
+def tidy(request: Request) -> Reading:
     return request.call("clear_list", list=_list_of(request), only_ticked=True)
+
+
+def means_the_ticked(sentence: Sentence) -> bool:
+    """Whether a sentence names the ticked items, has a word for removing, and says nothing else."""
+    rest, found = pattern("the_ticked").subn("", sentence.masked)
+    others = pattern("removing").sub("", rest).split()
+    is_plain = all(word == Mark.LIST or is_a(word, "harmless", "tidying") for word in others)
+    is_order = has(rest, "removing") and not has(sentence.masked, "asking", "telling_of")
+    return found == 1 and is_order and is_plain and others.count(Mark.LIST) <= 1
+
+
+def wanted(sentence: Sentence) -> Reading | None:
+    """The items of "Jo needs new socks". They are only added if the next clause says so."""
+    hit = pattern("wanting").match(sentence.masked)
+    if not hit or has(sentence.masked, *WEIGHTY, "fleet", "subjects"):
+        return None
+    pieces = sentence.pieces[len(hit[0].split()) :]
+    said = sentence.said(pieces)
+    is_long = any(plain_words(item)[_LONGEST_GOODS:] for item in items_in(said))
+    is_timed = any(piece.word in TIMES for piece in sentence.pieces)
+    if is_long or is_timed or not are_plain_items(said, sentence.language):
+        return None
+    return Reading((call_of("add_to_list", sentence.language, items=said),))
 
 
 def read(request: Request) -> Reading | None:
@@ -196,7 +231,24 @@ def _with_items(request: Request, tool: str, name: str | None) -> Reading | None
     is_nested = Mark.LIST in inside.split()
     if is_nested or not are_plain_items(request.value, language, are_tasks=_is_for_tasks(name)):
         return request.refuse(lacking, request.span)
-    return request.call(tool, items=request.value, list=name)
+    items = request.value if _is_for_tasks(name) else _with_commas(request)
+    return request.call(tool, items=items, list=name)
+
+
+def _with_commas(request: Request) -> str:
+    """Dictation has no commas in "eggs milk and tea". A name such as "milk chocolate" stays."""
+    sentence, said = request.sentence, request.value
+    known = [item.text for items in request.situation.lists.values() for item in items]
+    if not request.inside or any(is_same(said, text) for text in known):
+        return said
+    start = sentence.source.index(said, max(0, request.inside[0].end - len(said)))
+    for at in reversed(request.span[1:]):
+        last, following = sentence.pieces[at - 1], spelt(sentence.pieces[at : request.span.stop])
+        is_next = is_a(last.word, "staples") and pattern("staples", "goods").match(following)
+        is_name = pattern("one_product").match(f"{last.word} {following}")
+        if is_next and not is_name and sentence.gap(at) == " ":
+            said = f"{said[: last.end - start]},{said[last.end - start :]}"
+    return said
 
 
 def _with_last_items(request: Request, lacking: Reading) -> Reading:
@@ -243,7 +295,7 @@ def _list_of(request: Request) -> str | None:
 def _widen_to_reference(request: Request) -> None:
     """Make "it" or "what I need for that" the value, if it is all between the verb and the list."""
     words = [piece.word for piece in request.sentence.pieces]
-    for start in (at + 1 for at, word in enumerate(words) if is_a(word, "orders")):
+    for start in (at + 1 for at, word in enumerate(words) if is_a(word, "orders", "imperatives")):
         ends = (
             at
             for at in range(len(words), start, -1)

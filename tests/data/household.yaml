@@ -156,6 +156,48 @@ beside a remark: |
   how longs the pasta got => list_reminders(which=the pasta)
   what's left on Tuesday => agenda(day=on Tuesday)
 
+words that change nothing: |
+  the water isnt boiling yet pause the timer => pause_timer(which=the timer)
+  never mind hes back. cancel the pasta timer => cancel_reminder(which=the pasta timer)
+  dinners burnt cancel the pasta timer => cancel_reminder(which=the pasta timer)
+  cancel the pasta timer, already drained it => cancel_reminder(which=the pasta timer)
+  long day, set a timer for 20 minutes => set_timer(duration=20 minutes)
+  I forgot to call the shop, put yeast on the list => add_to_list(items=yeast)
+  add plasters to the list Ida fell over again => add_to_list(items=plasters)
+  put lemons on the shopping list for the cake => add_to_list(items=lemons; list=shopping list)
+  the delivery takes two weeks apparently. whats the date in two weeks => add_to_date(amount=two weeks)
+  der ofen ist noch nicht heiß halt den timer an => pause_timer(which=den timer)
+  lösch den timer, hat sich erledigt => cancel_reminder(which=den timer)
+  clear the shopping list, the milk is still needed => ?
+  dairy stuff, clear the shopping list => ?
+  eggs and flour, put sugar on the list => ?
+  add milk to the list, eggs again => ?
+  set an alarm for 7, I'm in Lisbon => ?
+  she wouldnt let me cancel the timer => -
+  I didnt say cancel the timer => -
+  my wife put milk on the list => -
+
+slips of the finger: |
+  reimnd me at 9 to ring Alam => set_reminder(when=at 9; text=ring Alam)
+  remind me tomorow at 9 to post the ad => set_reminder(when=tomorrow at 9; text=post the ad)
+  set a timr for 5 mintues => set_timer(duration=5 minutes)
+  errinere mich um 5 an den Müll => set_reminder(when=um 5; text=an den Müll)
+  tick off toilet rol => tick_off(items=toilet roll)
+
+lists in free words: |
+  we're out of jam, foil and leeks, pop them on the list will you => add_to_list(items=jam, foil and leeks)
+  Ida needs new wellies, put them on the list => add_to_list(items=new wellies)
+  Senf und Mehl sind alle, schreib das auf die Liste => add_to_list(items=Senf und Mehl)
+  got the milk and potatoes, tick them off => tick_off(items=the milk and potatoes)
+  we're out of jam, put it on the list if it's cheap => ?
+  add eggs milk bread and milk chocolate to the list => add_to_list(items=eggs, milk, bread and milk chocolate)
+  get rid of everything thats ticked off => clear_list(only_ticked=True)
+  hau raus was schon abgehakt ist => clear_list(only_ticked=True)
+  dont clear the ticked items => -
+  got the milk whats left => tick_off(items=the milk), read_list()
+  got everything but the milk and the potatoes => tick_off(items=toilet roll; list=shopping list)
+  move the milk to the deli list => add_to_list(items=milk; list=deli list), remove_from_list(items=milk; list=shopping list)
+
 asked back: |
   add eggs but not milk to the shopping list => ?
   add eggs to the shopping list if we have none => ?

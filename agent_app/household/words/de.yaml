@@ -6,11 +6,12 @@ harmless: >-
   der, die, das, den, dem, des, ein, eine, einen, einem, einer, nen, ne, mein\w*, unser\w*, ich, wir, du, mir,
   mich, uns, es, sie, auf, für, zu, zum, zur, an, in, im, mit, von, vom, um, am, bei, beim, ist, sind, kannst,
   könntest, würdest, können, könnten, kann, möchte, will, hätte, gerne?, brauche, soll, sollst, muss, stelle?,
-  stellen, einstellen, setze?, setzen, mache?, machen, starte?, starten, erstellen?, neue[nrs]?, noch, auch,
-  und, dann, jetzt, gerade, schon, kurz, schnell, gleich, sofort, so, also, hallo, hey, ach, ja, gut, guten,
-  danke, sage?, sagen, zeige?, genau, aktuelle?[nrs]?, daran, dran, drauf, etwas, eintrag, laufenden?, alexa,
-  siri, lieb, nett, sei, wäre, würde, schön, hier, da, bitteschön, dankeschön, du, dir, lass, lassen, komplett, ganz,
-  übrigens, ruhig
+  stellen, einstellen, setze?, setzen, mache?, machen, starte?, starten, erstellen?, neue[nrs]?, noch, auch, und,
+  dann, jetzt, gerade, schon, kurz, schnell, gleich, sofort, so, also, hallo, hey, ach, ja, gut, guten, danke,
+  sage?, sagen, zeige?, genau, aktuelle?[nrs]?, daran, dran, drauf, etwas, eintrag, laufenden?, alexa, siri,
+  lieb, nett, sei, wäre, würde, schön, hier, da, bitteschön, dankeschön, du, dir, lass, lassen, komplett, ganz,
+  übrigens, ruhig, oh, ah, ups, huch, puh, mist, mensch, boah, ey, na, naja, ok, okay, super, prima, leider,
+  echt, fix, grad, grade, eh, sowieso, nämlich
 determiners: der, die, das, den, dem, eine?[mnr]?, ne, mein\w*, unser\w*, diese[mnr]?, welche
 indefinite: eine?[mnr]?, ne, neue[nr]?
 quantities: alle[ns]?, beide, alle (einträge|sachen)
@@ -92,7 +93,10 @@ no_units: sekunden?, minuten?, stunden?, tage?, wochen?, monate?, jahre?
 how_many: viele?, wieviele?
 
 agreeing: ja, jo, jep, klar, genau, gerne?, mach das, j
-affirming: alles?, beides?, danke
+affirming: >-
+  alles?, beides?, danke, (weg|raus|fort|her) damit, (kann|können) (alles )?(weg|raus),
+  (mach|tu|lösch|lösche)( (das|es|sie|alles))?( so| ruhig| trotzdem)?, trotzdem, sicher, natürlich, richtig,
+  (das )?stimmt, (das )?passt( so)?, die ganze LIST, wirklich, ach, gut, super
 refusing: nein, nee, nichts, lass es, vergiss es, abbrechen
 amending: nein, nee, ach, halt, quatsch, entschuldigung
 replacing:
@@ -152,20 +156,85 @@ returning: wieder, zurück
 some: etwas
 
 speakers: ich, wir, er, sie, es, jemand, niemand
-stating_verbs: ist, sind, war, waren, hat, haben, habe?, wird, kommt, kommen, muss, braucht, wohnt, lebt, fällt
-likely_verbs: ge\w{3,}(t|en)
+stating_verbs: >-
+  ist, sind, war, waren, hat, haben, habe?, wird, kommt, kommen, muss, braucht, wohnt, lebt, fällt, wurde,
+  wurden, gibt, gibts, geht, will, wollen, kann, müssen, bleibt, bleiben, hatte, hatten, dauert, mag, schläft
+likely_verbs: >-
+  ge\w{3,}(t|en), (ab|an|auf|aus|ein|um|weg)ge\w{3,}(t|en), (ver|er|be)\w{3,}t
 therefore: also, deshalb, darum, daher, deswegen
-imperatives: pausiere?, halte?, brich, hake?, streiche?, leere?, nimm, zieh, schreibe?, pack, verschiebe?, verlängere?
-leaning: immer, oft, manchmal, soll, und, oder
+imperatives: >-
+  pausiere?, halte?, brich, hake?, streiche?, leere?, nimm, zieh, schreibe?, pack, verschiebe?, verlängere?,
+  schmeiß, wirf, räum, stopp, stoppe, beende, füge?, trag, notiere?, tu, schieb, verkürze?, ändere?, erinner,
+  vergiss
+leaning: >-
+  immer, oft, manchmal, soll, und, oder, zu, du, man, ihr, nie, dann
 inquiring: was, wie, warum, wo, wer, wann, nicht, kein\w*
 reporting: sagte?, meinte?, fragte?, glaube, angenommen, ich meine, spaß, scherz, behalten, falsch
 adding: und, außerdem
 wishing: (muss|müssen|soll|sollen|kann|können|kommt|kommen) (\w+ ){0,2}(drauf|dazu|runter|raus)
 keeping: aber (behalte?|lass)
-doubting: später, erst, nachher, doch nicht, NUMBER, auch, will, wollen, lieber
+doubting: >-
+  später, erst, nachher, doch nicht, NUMBER, auch, will, wollen, lieber, nur, anderen?, zweimal, hälfte, doppelt,
+  rest, brauchen? (ich |wir )?(\w+ ){0,2}noch, noch gebraucht
 pointing: diesen? (erinnerung|timer|wecker)
 that_day: an dem (tag|morgen|abend)
 there: dort, da drüben, drüben
 placing: nach, aus
 not_reminding: nicht (mehr )?(dran |daran )?erinnern
 forbidding: nicht auf die
+commenting: >-
+  schon, eh, sowieso, leider, nämlich, endlich, anscheinend, offenbar, wohl, ja, grad, gerade, nicht mehr,
+  zum glück, sich erledigt, mein fehler, zu spät
+statement_openers: >-
+  hat sich, (hab|habe|haben|brauch|brauche|brauchen) (ich|wir) (schon|nicht mehr), (ist|sind) (schon|eh|ja),
+  was für ein\w* \w+$
+interjections: >-
+  ach( so| ja| nee| übrigens)?, egal, warte, moment, ok, okay, oh( je| nein| mann)?, ups, mist, mensch, mann,
+  puh, na( gut)?, also, so, gut, super, danke, ja, hey, sorry, übrigens, noch was, bevor ich es vergesse,
+  bevor ichs vergesse, weißt du was, sei so (gut|lieb|nett)( und)?
+qualifying: >-
+  für, in, im, auf, an, am, um, zu, zum, zur, von, vom, mit, ohne, bis, ab, nach, vor, bei, beim, nur,
+  jede[nrs]?, alle, beide, der, die, das, den, mein\w*, unser\w*
+negated_states: >-
+  (ist|sind|war|waren|hat|haben|kommt|kommen|verträgt|mag) (\w+ ){0,2}(nicht|kein\w*) \w+
+pointing_back: >-
+  (schreibe?|setze?|pack|tu|füge?|trag|notiere?|hake?|streiche?|nimm|lösche?|(kannst|könntest) du) (es|das|die|sie|den|ihn|beides)(?= (auch |noch |gleich |alles |alle |beide |mit )*(auf|zur|von|vom|ab|dazu|drauf|hinzu|runter|raus|durch|abhaken|aufschreiben|streichen)\b|$)
+wanting: >-
+  ^(\w+ ){1,3}(braucht|brauchen|brauche)( noch)?
+long_units: >-
+  tage?n?, wochen?, monate?n?, jahre?n?
+the_ticked: >-
+  (abgehakte|erledigte|gekaufte|durchgestrichene)[ns]?,
+  was( (wir|ich|schon|bereits))* (abgehakt|erledigt|gekauft|durchgestrichen)( (ist|haben|habe?|wurde))?
+removing: >-
+  lösche?n?, entferne?n?, raus\w*, weg\w*, runter\w*, schmeiße?, wirf, räume?, aufräumen
+tidying: >-
+  alles?, aus, sachen, einträge, dinge, zeug, artikel, nimm, tu, hau, nur, ganzen?
+telling_of: >-
+  ^(ich|wir|er|sie) (?!(will|möchte|können)\b)\w+
+staples: >-
+  milch, butter, brot, brötchen, käse, reis, nudeln, mehl, zucker, salz, kaffee, tee, schinken, wurst, joghurt,
+  quark, sahne, müsli, \w*saft, marmelade, honig, senf, zahnpasta, seife, eier, bananen, äpfel, birnen, zitronen,
+  \w+beeren, tomaten, kartoffeln, zwiebeln, möhren, karotten, gurken?, paprika, haferflocken, kekse, klopapier,
+  toilettenpapier, küchenrolle, spülmittel, waschmittel, müllbeutel, windeln, batterien, hefe
+one_product: >-
+  (butter|milch|käse|zucker|schinken) (kekse|reis|nudeln|wurst),
+  (zitronen|tomaten|bananen|karotten) (saft|tee|joghurt)
+carrying: >-
+  erinnere, erinner, erinnerung, wecker, lösche, pausiere, einkaufsliste, einkaufszettel, liste, abhaken
+no_slips: >-
+  erinnert, erinnern, wecke, lösch, pausier, lise, lite, abhake, lose, weiter, minute, wecken
+carrying_times: >-
+  minuten, übermorgen
+afterthoughts: >-
+  bevor ich es vergesse, bevor ichs vergesse, sei so (gut|lieb|nett), wenn es geht, wenns geht, vielen dank,
+  das wars
+what_is_left: >-
+  (und )?was (fehlt|brauchen wir|bleibt)( jetzt| dann)?( noch)?$
+reading_back: >-
+  lies( mir)?( das| sie| es| die)?( nochmal| noch)? vor, was steht( da| jetzt| alles| schon| noch)* drauf
+moving_items: >-
+  (verschiebe?|schiebe?) (?P<items>.+?)( (von|vom) (der |meiner |unserer )?(?P<from>LIST))? (auf|in|zur) (die |den |meine |unsere )?(?P<to>LIST)( rüber)?
+got_all_but: >-
+  (ich |wir )?(habe?n? )?alles( (von|auf) der (?P<from>LIST))? (bekommen|gekauft|gekriegt|abhaken) (außer|bis auf) (?P<items>.+),
+  (ich |wir )?habe?n? alles (außer|bis auf) (?P<items>.+?)( bekommen| gekauft| gekriegt)?

@@ -8,14 +8,16 @@ asides: please, pls, plz, kindly, just, um+h, uhm?, erm, muster
 harmless: >-
   a, an, the, my, our, me, us, myself, i, im, id, ill, ive, we, you, u, youd, s, it, that, this, there, one,
   some, any, to, for, of, on, in, into, onto, at, up, with, as, is, be, am, are, can, could, would, will, may,
-  might, able, possible, like, want, wanna, need, needs, love, wish, have, got, get, gotta, must, do, go,
-  ahead, going, gonna, let, lets, help, mind, sure, make, set, setting, put, start, create, give, add, new,
-  another, also, too, well, and, so, then, now, right, away, currently, current, quick, quickly, real, really,
-  actually, hey, hi, hello, good, morning, ok, okay, alright, oh, ah, yes, yeah, thanks, thank, cheers, sorry,
-  great, appreciate, favou?r, again, already, still, yet, anymore, exactly, precisely, tell, know, say, show,
-  check, see, item, items, entry, thing, things, something, little, re, gimme, pop, stick, idea, alexa, siri,
-  assistant, dear, mate, buddy, guys, listen, hmm, anyway, ought, mean, both, been, being, kind, nice, about,
-  down, here, your, sir, help, try, handy, sec, someone, somebody, over
+  might, able, possible, like, want, wanna, need, needs, love, wish, have, got, get, gotta, must, do, go, ahead,
+  going, gonna, let, lets, help, mind, sure, make, set, setting, put, start, create, give, add, new, another,
+  also, too, well, and, so, then, now, right, away, currently, current, quick, quickly, real, really, actually,
+  hey, hi, hello, good, morning, ok, okay, alright, oh, ah, yes, yeah, thanks, thank, cheers, sorry, great,
+  appreciate, favou?r, again, already, still, yet, anymore, exactly, precisely, tell, know, say, show, check,
+  see, item, items, entry, thing, things, something, little, re, gimme, pop, stick, idea, alexa, siri, assistant,
+  dear, mate, buddy, guys, listen, hmm, anyway, ought, mean, both, been, being, kind, nice, about, down, here,
+  your, sir, help, try, handy, sec, someone, somebody, over, ugh, argh, oops, whoops, phew, yay, wow, blimey,
+  gosh, lol, haha, honestly, apparently, obviously, basically, seriously, btw, fyi, ta, thx, lovely, darling,
+  perfect, brilliant, cool, fine, ya, yep, righto, ooh
 determiners: a, an, the, my, our, this, that, your, his, her, their, any, each, which, what
 indefinite: a, an, new, another, fresh, blank, empty
 quantities: all, every, everything, both, each, (all|every) (the |my )?(items?|things?|entries)
@@ -32,7 +34,8 @@ questions: >-
   how, why, what, whats, which, who, where, whether, should, did, does, was, were, had, said, says, he, she,
   they, wonder, i (always|usually|often)
 # A reason changes nothing, unless it has one of the words above or a time.
-reasons: because, cause, since i, so that, so (i|we)
+reasons: >-
+  because, cause, since i, so that, so (i|we), so (the|my|they|he|she|it)
 # Another request begins, or this one is taken back, inside a reminder's text or among items.
 further: >-
   (and|then|also) ((tell|show|give|read) (me|us)|what|whats|how|(can|could|would) you), no wait,
@@ -131,7 +134,11 @@ how_many: many, much
 ## What follows a request
 agreeing: yes, yeah, yep, yup, sure, ok, okay, do it, go ahead, right, correct, y
 # They may follow a yes.
-affirming: (all|both) of (it|them), all, both, everything, the lot, thanks, thank you
+affirming: >-
+  (all|both) of (it|them), all, both, everything, the lot, thanks, thank you, (go|carry) on( then)?, go for it,
+  (do|delete|clear|wipe|bin|remove|cancel|add) (it|that|them|so)( all| anyway)?, get rid( of (it|them))?,
+  (that s|thats) (right|it|fine|correct|what i (meant|want|said)), i( a)?m sure, im sure, exactly, definitely,
+  of course, anyway, cheers, the whole (lot|thing|LIST), oh, fine, great, perfect
 refusing: no, nope, nothing, never ?mind, cancel, forget it, leave it, n
 amending: no, nope, sorry, oh, oops, actually, wait
 # `old` and `new` are items.
@@ -225,20 +232,34 @@ returning: back
 some: some, NUMBER
 
 ## A remark beside a request
-speakers: i, ill, im, ive, id, we, weve, he, she, hes, shes, they, its, it s, that s, there s, someone, nobody
+speakers: >-
+  i, ill, im, ive, id, we, weve, he, she, hes, shes, they, its, it s, that s, there s, someone, nobody, shell,
+  theyre, theyve, theyll, itll, youre, everyone, everybody, somebody
 stating_verbs: >-
-  is, isnt, are, arent, was, wasnt, were, has, hasnt, have, havent, had, wont, cant, went, \w{3,}ed (it|them|us|me)
+  is, isnt, are, arent, was, wasnt, were, has, hasnt, have, havent, had, wont, cant, went,
+  \w{3,}ed (it|them|us|me), been, hadnt, werent, doesnt, didnt, couldnt, wouldnt, spoke, forgot, took, gave,
+  brought, came, ate, drank, rang, broke, fell, woke, slept, sent, paid, sold, knew, saw, takes, wants, likes,
+  loves, hates, goes, keeps, says, s (\w+ing|not|all|done|gone|ready|here|home|over|off|out|in)
 # These may also be part of an item: "a can of beans", "smoked ham".
-likely_verbs: s, re, did, done, will, can, got, gets, needs, looks, seems, came, comes, left, rang, ran, ate, lives, \w{3,}ed
+likely_verbs: >-
+  s, re, did, done, will, can, got, gets, needs, looks, seems, came, comes, left, rang, ran, ate, lives,
+  \w{3,}ed, gone, found, made, lost, bought, ready, \w{3,}ing,
+  ^\w{3,}s (\w+t|at|off|over|up|on|in|here|back|home|late)
 therefore: so, therefore
 imperatives: >-
-  pause, resume, skip, kill, tick, cross, clear, empty, knock, give, move, push, make, scrap, snooze, hold, drop
+  pause, resume, skip, kill, tick, cross, clear, empty, knock, give, move, push, make, scrap, snooze, hold, drop,
+  carry on, continue, unpause, wipe, erase, get rid, ditch, bin, forget, stick, pop, chuck, bung, throw, write,
+  jot, mark, change, extend, shorten, untick, undo
 # An order after one of these is only talked about.
-leaning: always, usually, often, sometimes, rarely, shall, should, did, and, or, said
+leaning: >-
+  always, usually, often, sometimes, rarely, shall, should, did, and, or, said, to, you, u, me, us, him, ever,
+  even, really, do, does, would, could, can, will, might, may, must, ll, d, gonna, wanna, lets, let, have, has,
+  had, ive, been, be, is, was, are, were, s, re, of, for, with, who, already, also, then
 inquiring: what, how, why, where, who, which, when, is, are, do, does, did, should, not, no$, dont, never
 reporting: >-
-  said, says, told, asked, wrote, thinks?, wonder\w*, suppose, imagine, means?, meant, joking, kidding, joke, wrong,
-  keep (the|my|those|these|it|them)
+  said, says, told, asked, wrote, thinks?, wonder\w*, suppose, imagine, means?, meant, joking, kidding, joke,
+  wrong, keep (the|my|those|these|it|them), say, saying, tell, telling, shouted, yelled, pretend, example,
+  dreamt
 # With these, a remark may be a request of its own.
 adding: and, plus
 wishing: (needs?|has|have) to go on, (should|must) go on, needs? (adding|buying)
@@ -246,10 +267,95 @@ wishing: (needs?|has|have) to go on, (should|must) go on, needs? (adding|buying)
 keeping: but (keep|leave)
 doubting: >-
   (dont|didnt|not) (want|mean|sure), changed my mind, later, first, afterwards, might, NUMBER, want, also, too$,
-  as well, actually, sorry, no$
+  as well, actually, sorry, no$, only (the|my|our|those|these|this|that|on|for), ^only, only$,
+  other, others, \w+ time$, twice, half, double, rest,
+  still (need\w*|want\w*), (is|are) needed
 pointing: (that|this) (reminder|timer|alarm)
 that_day: (on )?that (day|morning|afternoon|evening|night)
 there: (over |out |down )?there(?! s)
 placing: in, to, from
 not_reminding: (dont|not|no need to|never) remind
 forbidding: dont (put|add)
+# Only a statement has these, and no item or name.
+commenting: >-
+  already, apparently, anyway, anyways, yet, anymore, any more, after all, finally, luckily, sadly,
+  obviously, as usual, never mind, no need, no point, no rush, no worries, my (bad|mistake|fault),
+  all (done|sorted|good|gone), too late, (so|too|very) \w+
+# A statement without a subject begins so.
+statement_openers: >-
+  turns out, looks like, seems like, no (need|point|rush|worries), what an? \w+$, already \w+,
+  (dont|do not) need (it|that|them), (found|got|bought) (some|one|it|them|loads|plenty)
+# They open a turn, and say nothing.
+interjections: >-
+  never ?mind, hang on, hold on(?! to), (no )?wait( a (sec|moment))?, ok, okay, oh( no| dear| god| yeah)?, ah,
+  ugh, argh, oops, right, alright, well, actually, sorry, hey, hi, yeah, yes, thanks, great, good, by the way,
+  one more thing, last thing, before i forget, while i remember, while youre at it, while you re at it,
+  you know what, tell you what, do me a favou?r( and)?, be a (dear|love|star)( and)?, on second thoughts?
+# Words that begin so and have no verb belong to the request: "for the eggs, set a timer".
+qualifying: >-
+  for, in, on, at, to, from, with, without, by, of, until, till, after, before, during, about, like, as, per,
+  only, every, each, all, both, the, my, our
+# This negation stays within its statement.
+negated_states: >-
+  (isnt|arent|wasnt|werent|hasnt|havent|(is|are|was|s|re|im|its|hes|shes) not) \w+
+# An order about the items that were just named.
+pointing_back: >-
+  ((can|could|would|will) (you|u) |you can )?(add|put|stick|pop|chuck|bung|throw|write|jot|note|get|tick|cross|check|mark|take|remove|delete|scratch)( off)? (it|that|them|those|these|both|em)(?= (on|onto|to|off|from|down|as|all|both|too|for)\b|$)
+wanting: >-
+  ^(\w+ ){1,3}(needs?|wants?)( some| more)*(?! to\b)
+long_units: >-
+  days?, weeks?, fortnight, months?, years?
+# The ticked items of a list.
+the_ticked: >-
+  (ticked|checked|crossed|done|bought|completed|finished)( off| out)? (items|ones|things|stuff|bits|entries|tasks|jobs),
+  (everything|anything|all that|what|whatever|whatevers|ones|things|stuff|items)( (that|s|is|are|we|i|ive|weve|have|has|been|already))* (ticked|checked|crossed|done|bought|completed|finished)
+removing: >-
+  clear, delete, remove, erase, wipe, rid, bin, ditch, drop, scrap, chuck, throw, tidy, clean, purge, lose, take,
+  can go
+tidying: >-
+  all, off, out, from, those, these, only
+telling_of: >-
+  ^(i|we|you|he|she|they|ive|ill|id|im) (?!(can|want|need|like)\b)\w+
+# Dictated without a comma, an item ends after one of these if `staples` or `goods` follow.
+staples: >-
+  milk, butter, bread, cheese, rice, pasta, flour, sugar, coffee, tea, ham, bacon, yogh?urts?, cereal, juice,
+  jam, ketchup, toothpaste, shampoo, soap, eggs, bananas, apples, oranges, lemons, pears, grapes, \w+berries,
+  tomatoes, potatoes, onions, carrots, peppers, mushrooms, beans, peas, oats, biscuits, crisps, sausages,
+  nappies, batteries, tissues, tabs, bags, lettuce, broccoli
+goods: >-
+  (toilet|loo|kitchen) (rolls?|paper), dishwasher, washing, bin bags, (cat|dog) food, (orange|apple) juice,
+  olive oil, chicken, mince, garlic, cucumbers?, honey
+one_product: >-
+  (rice|coffee|tea|sugar) (milk|flour|bread|pasta|cereal|biscuits),
+  (tea|coffee|bread|rice|sugar) (bags|beans|peas|flour),
+  (butter|milk|cheese|bacon|ham|jam) (beans|biscuits|crisps|sausages|sugar|lettuce|chicken),
+  milk (tea|rice), cheese bread
+# A slip of the finger in one of these is mended, unless it is among `no_slips`.
+carrying: >-
+  remind, reminder, reminders, timer, timers, alarm, alarms, cancel, delete, remove, pause, resume, snooze,
+  shopping, list, wake, tick, add
+no_slips: >-
+  time, times, tier, tiers, shipping, shoping, minute, minuets, alms, alas, pase, paws, cancels
+carrying_times: >-
+  tomorrow, tonight, minutes
+# They close a turn, and say nothing.
+afterthoughts: >-
+  before i forget, while i remember, (while|when) you( re|re) at it, for once, for goodness sake, by the way,
+  if you dont mind, if you (can|would|could), that s all, thanks a (lot|million|bunch), thanks (so|very) much
+also_past: >-
+  set, put, read, cut
+being_in: >-
+  in
+done_by_another: >-
+  ^(my|our|his|her) \w+ (has |have |had |already |always )*(put|set|added|started) (?!(on|onto|to|for)\b)\w+
+what_is_left: >-
+  (and |so )?(what s (still )?(left|missing)|what else( do (i|we) need| is (there|left))?|what do (i|we) still need)( now)?$
+# After a list was spoken of.
+reading_back: >-
+  read (it|that|them) (back|out)( to (me|us))?( again)?, read (me|us) (it|that)( back)?,
+  (what s|what is|what have (i|we) got) on (it|there)( now| so far)?, what have (i|we) got so far
+# These forms match a whole sentence. `from` and `to` are lists.
+moving_items: >-
+  (move|shift|transfer) (?P<items>.+?)( (from|off) (the |my |our )?(?P<from>LIST))?( over| across)? (to|onto) (the |my |our )?(?P<to>LIST)( instead)?
+got_all_but: >-
+  ((i|we|ive|weve) )?(have )?(got|bought|tick off|cross off) (everything|it all|the lot|everything else)( (on|from) (the |my |our )?(?P<from>LIST))? (except( for)?|but|apart from|bar|other than) (?P<items>.+)

@@ -15,6 +15,7 @@ household-action = { $tool ->
     [tick_off] es abhaken
     [untick] den Haken zurücknehmen
     [clear_list] die Liste leeren
+    [clear_ticked] das Abgehakte entfernen
     [undo_household] die letzte Änderung zurücknehmen
    *[other] den Rest beantworten
 }

@@ -15,6 +15,7 @@ household-action = { $tool ->
     [tick_off] tick off
     [untick] take the tick back
     [clear_list] clear the list
+    [clear_ticked] remove the ticked items
     [undo_household] undo the last change
    *[other] answer the rest
 }

@@ -70,6 +70,8 @@ def test_a_turn_is_read_with_its_values(table: str) -> None:
         ),
         ("add socks to the packing list", "and tell me a joke", "-"),
         ("add socks to the packing list", "oops, take that back", "undo_household()"),
+        ("add socks to the packing list", "ok read that back", "read_list(list=packing list)"),
+        ("lösch den Timer, wir essen um 8", "ja weg damit", "cancel_reminder(which=den Timer)"),
         ("is rice on the list", "then add it", "add_to_list(items=rice)"),
         (
             "start a camping list",

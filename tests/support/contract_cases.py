@@ -132,7 +132,7 @@ CASES = {
             f"{_REPLACING}._answers": False,
             f"{_REPLACING}.control_node": None,
             "clients.cluster.voters.is_heard": False,
-            "clients.cluster.connection.answering": {"lab-1", "lab-2", "node-4"},
+            "clients.cluster.recovery.answering": {"lab-1", "lab-2", "node-4"},
         },
     ),
     "remove_volume": Case(

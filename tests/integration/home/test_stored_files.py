@@ -28,7 +28,7 @@ from agent_app.memory.snapshots import Snapshots
 from agent_app.storage.store import Store
 from clients import app_store
 from clients.cluster import backups
-from fleet.applications import job_files, job_secrets, pauses, records, runners
+from fleet.applications import job_files, job_secrets, pauses, records, runners, versions
 from fleet.applications.compose import checks
 from fleet.applications.job_history import history_of
 from fleet.backups import (
@@ -116,6 +116,10 @@ def certify(settings: Settings) -> None:
     browser_ca.ensure_chain(ca, pair)
 
 
+def notes_version(settings: Settings) -> records.Version:
+    return records.read(settings.home, "notes").present
+
+
 REFUSE: dict[str, Reader] = {
     "ca/ca.crt": issue,
     "ca/ca.key": issue,
@@ -169,6 +173,7 @@ WARN: dict[str, Reader] = {
     "prefect/paused.json": standing_schedules.noted_pauses,
     f"jobs/history/{NOTES}": lambda s: history_of(s).read("notes"),
     f"jobs/secrets/{NOTES}": lambda s: job_secrets.read(s.home, "notes"),
+    "jobs/versions/notes.json": lambda s: versions.read(s.home, notes_version(s)),
     "ca/browser-ca.crt": certify,
     "cluster/nomad.pending": lambda s: credentials.pending_tokens(s, "nomad"),
     "cluster/model-trials.json": trials.read,
@@ -243,6 +248,7 @@ def whole(tmp_path_factory: pytest.TempPathFactory) -> Path:
     kit_copy.record(settings.home, repository.repository_of(settings), "owner")
     history_of(settings).keep_stopped("notes", {"ID": "notes"})
     choices.record(settings, MEMBER.id, choices.ModelChoice())
+    versions.add(home, notes_version(settings), notes_version(settings), is_rollback=True)
     trials.record(settings)
     with rooms.editing(settings) as stored:
         stored["kitchen"] = rooms.Room(name="kitchen")

@@ -1,5 +1,6 @@
 """The household's readers in the pipeline: of its requests, and of questions to its stores."""
 
+from agent_app.conversation.admission import may_be_an_errand, mood_of
 from agent_app.conversation.big_model import REPEATS
 from agent_app.conversation.checks import firm_command
 from agent_app.conversation.decision import Candidate, Source
@@ -10,7 +11,7 @@ from agent_app.conversation.sentence import Sentence, once
 from agent_app.conversation.topics import topic_of
 from agent_app.household.reading import Before
 from agent_app.intents.results import Match, Plan
-from agent_app.memory.wording import asks_who_has
+from agent_app.memory.wording import asks_when_last, asks_who_has
 from agent_app.records import Role
 from agent_app.reminders.book import owner_of
 from agent_app.tools.recollection import RECALLED, Answer
@@ -34,9 +35,14 @@ async def read_household(sentence: Sentence) -> Candidate | None:
     if not reading.calls:
         return Candidate(Source.HOUSEHOLD, move=Move(text=reading.question))
     first, move = reading.calls[0], Move(Plan(steps=reading.calls), reading.question)
+    is_look = first.tool in {"list_reminders", "agenda"} and not reading.calls[1:]
+    if is_look and mood_of(turn.text) and not may_be_an_errand(turn.text):
+        return None
     # A fact or a remark may tell when the dentist is, too.
     is_search = first.tool == "agenda" and "about" in first.arguments and not reading.calls[1:]
-    if is_search and (stored := await recollected(sentence)) and stored.meta["intent"] == RECALLED:
+    is_past = is_look and asks_when_last(turn.text)
+    stored = await recollected(sentence) if is_search or is_past else None
+    if stored and (is_past or stored.meta["intent"] == RECALLED):
         return stored
     return Candidate(Source.HOUSEHOLD, first, move=move, meta={"tool": first.tool})
 

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Sequence
 
+from agent_app.conversation.admission import is_personal, is_talk, may_be_an_errand, mood_of
 from agent_app.conversation.decision import Candidate, Source, Topic
 from agent_app.conversation.dialogue.choices import CANNOT
 from agent_app.conversation.dialogue.gist import is_statement
@@ -19,6 +20,7 @@ from agent_app.markdown_text import literal
 from agent_app.memory.wording import (
     Scope,
     asks_to_forget,
+    is_about_the_household,
     names_in,
     names_own_things,
     question_in,
@@ -45,6 +47,53 @@ async def missed_at_home(sentence: Sentence, topic: Topic) -> Candidate | None:
     return await _missed(sentence, topic)
 
 
+async def chatted(sentence: Sentence, topic: Topic) -> Candidate | None:
+    """A friendly word for a remark that wants nothing, unless a model is in the conversation."""
+    text = sentence.text
+    if topic.names_fleet or sentence.last_approval or not sentence.is_short:
+        return None
+    mood, after = mood_of(text), await _subject_before(sentence)
+    if not mood or asks_to_forget(text) or (topic.has_fleet_words and mood != "musing"):
+        return None
+    is_for_a_model = sentence.sources.model_answers() and is_talk(
+        text, after=after, is_likely=False
+    )
+    return None if is_for_a_model else _friendly(sentence, mood)
+
+
+async def kept_from_talk(sentence: Sentence, topic: Topic) -> Candidate | None:
+    """What Muster says in place of a small model, unless something shows that the turn is talk."""
+    turn, text = sentence.turn, sentence.text
+    if await _is_talk(sentence, topic):
+        return None
+    if asked := question_in(text):
+        is_unknown = is_personal(text) or asked.scope is Scope.HOUSEHOLD
+        if is_unknown and not has("<requests>", text):
+            move = Move(text=turn.translate("memory-unknown"))
+            return Candidate(Source.STORES, move=move, meta={"intent": UNKNOWN})
+    return await _to_a_statement(sentence) or _saying(turn.translate("missed-request"))
+
+
+async def _is_talk(sentence: Sentence, topic: Topic) -> bool:
+    if not sentence.is_short:
+        return True
+    after = await _subject_before(sentence)
+    return is_talk(sentence.text, after=after, is_likely=topic.is_clearly_talk)
+
+
+async def _to_a_statement(sentence: Sentence) -> Candidate | None:
+    text = sentence.text
+    if is_about_the_household(text) and (note := await noted(sentence)):
+        return note
+    is_idle = is_statement(text) and not (question_in(text) or may_be_an_errand(text))
+    return _friendly(sentence, "musing") if is_idle else None
+
+
+def _friendly(sentence: Sentence, mood: str) -> Candidate:
+    move = Move(text=sentence.turn.translate("missed-chat", mood=mood))
+    return Candidate(Source.HOUSEHOLD, move=move, meta={"intent": "chat", _MISSED: True})
+
+
 async def _missed(sentence: Sentence, topic: Topic) -> Candidate | None:
     turn, text = sentence.turn, sentence.text
     if topic.is_for_the_fleet or sentence.last_approval or not sentence.is_short:
@@ -61,12 +110,13 @@ async def _missed(sentence: Sentence, topic: Topic) -> Candidate | None:
         return Candidate(Source.HOUSEHOLD, move=move, meta={_MISSED: True})
     if is_open and (lines := await _named_things(sentence)):
         return _saying("\n- ".join([turn.translate("missed-things"), *lines[:_MOST_LINES]]))
-    is_near = is_open and bool(before) and not _is_general(text, topic)
+    is_near = is_open and before in {"household", "memory"} and not await _is_talk(sentence, topic)
     is_told = names_in([text]) and not sentence.thread.is_talking
     is_told = is_told or await _touches_a_fact(sentence)
-    note = await noted(sentence) if is_near or is_told else None
-    is_missed = is_near or (is_open and _asks_about_somebody(text))
-    return note or (_saying(turn.translate("missed-request")) if is_missed else None)
+    answer = await noted(sentence) if is_told else None
+    answer = answer or (await kept_from_talk(sentence, topic) if is_near else None)
+    is_missed = is_open and _asks_about_somebody(text)
+    return answer or (_saying(turn.translate("missed-request")) if is_missed else None)
 
 
 async def _offer_to_forget(sentence: Sentence, topic: Topic) -> Candidate | None:
@@ -83,12 +133,6 @@ async def _offer_to_forget(sentence: Sentence, topic: Topic) -> Candidate | None
 async def _touches_a_fact(sentence: Sentence) -> bool:
     text, stores = sentence.text, sentence.sources.recollection
     return names_own_things(text) and bool(await stores.facts_near(text, sentence.turn.caller))
-
-
-def _is_general(text: str, topic: Topic) -> bool:
-    """Whether a turn asks for knowledge or for writing, and leans on nothing before it."""
-    leans = has("<things>|<plural_things>|<personal>", text)
-    return topic.is_clearly_talk and not leans and (is_question(text) or not is_statement(text))
 
 
 async def noted(sentence: Sentence) -> Candidate | None:
@@ -117,15 +161,17 @@ def _saying(text: str) -> Candidate:
 
 @once
 async def _subject_before(sentence: Sentence) -> str:
-    """Whether the last answer was about the "household" or from "memory"; else ""."""
+    """Whether the last answer was about the "household", from "memory" or a model's "talk"."""
     told = await sentence.sources.told(sentence.turn.conversation)
     last = next((each for each in told if each.role is Role.ASSISTANT), None)
     if last is None or sentence.turn.said_at - last.at > LIFETIME:
         return ""
     keyword = KEYWORDS.get(last.meta.get("tool", ""))
-    if last.meta.get("tool") in CLASSIFIED and keyword in {"TIMER", "LIST"}:
+    if sentence.thread.is_talking and "model" in last.meta and not keyword:
+        return "talk"
+    if last.meta.get("tool") in CLASSIFIED:
         return "household"
-    is_memory = keyword == "MEMORY" or last.meta.get("intent") in {RECALLED, UNKNOWN}
+    is_memory = keyword == "MEMORY" or last.meta.get("intent") in {RECALLED, UNKNOWN, "noted"}
     return "memory" if is_memory or _MISSED in last.meta else ""
 
 

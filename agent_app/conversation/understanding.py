@@ -31,7 +31,7 @@ from agent_app.conversation.guesses import NOTE, Guesser, is_question
 from agent_app.conversation.household import KEYWORDS, has_word, is_household
 from agent_app.conversation.household_reading import recollected
 from agent_app.conversation.lanes import Action, Lanes
-from agent_app.conversation.missed import missed_at_home, noted
+from agent_app.conversation.missed import chatted, kept_from_talk, missed_at_home, noted
 from agent_app.conversation.parsing import parse
 from agent_app.conversation.planner import Planner
 from agent_app.conversation.readers import is_exact, read
@@ -241,6 +241,8 @@ class Understanding:
                 break
             candidates.append(await checked(await self._opinion(case, source), sentence))
         outcome, reason = decide(candidates, topic, case.now)
+        if _is_for_a_small_model(case, outcome) and (own := await kept_from_talk(sentence, topic)):
+            outcome, reason = Act(own), "nothing shows that it is talk"
         self._record(case, outcome=type(outcome).__name__, reason=reason, **asdict(topic))
         return outcome
 
@@ -252,7 +254,9 @@ class Understanding:
         if now.calls_tools:
             is_near = now.talks and not now.keyword and await missed_at_home(sentence, topic)
             return UseTools(is_talk=True) if is_near else None
-        answer = None if now.keyword else await missed_at_home(sentence, topic)
+        answer = None
+        if not now.keyword:
+            answer = await chatted(sentence, topic) or await missed_at_home(sentence, topic)
         is_fresh = not (now.talks or now.follows_fleet or now.request_waits)
         if not answer and (is_fresh or (now.keyword == "MEMORY" and not has(NOTE, sentence.text))):
             answer = await noted(sentence)
@@ -370,6 +374,13 @@ class Understanding:
         language = self.sources.matcher.language(turn.language)
         turn.is_answered_by = lambda said: picked(said, choices, language) is not None
         self._early[turn.conversation] = (turn, Question.offering(choices))
+
+
+def _is_for_a_small_model(case: _Case, outcome: Outcome) -> bool:
+    """Whether a model without tools would get a turn for the first time, and answer it freely."""
+    is_free = isinstance(outcome, Talk) and not outcome.from_manual
+    is_new = not (case.now.keyword or REPEATS in case.sentence.turn.meta)
+    return is_free and is_new and not case.now.calls_tools
 
 
 async def _is_for_a_tool(sentence: Sentence) -> bool:

@@ -4,7 +4,14 @@ import re
 
 from agent_app.memory.amendments import amended, any_of, correction_in, takes_back
 from agent_app.memory.relevance import Question
-from agent_app.memory.wording import is_about_the_household, statements_in
+from agent_app.memory.wording import (
+    is_about_the_household,
+    is_telling,
+    names_in,
+    statements_in,
+    subject_in,
+)
+from fleet.base.messages import fold
 
 _LONGEST = 300
 _MOST_VALUE_WORDS = 5
@@ -22,6 +29,18 @@ _CHANGED = _compiled(any_of("memory-words-changed"))
 _TRAILING = _compiled(rf",? {_CHANGED.pattern}(?=[.!]*$)")
 _PRONOUN = _compiled(rf"{any_of('memory-words-it-is', 'memory-words-third-person')} ")
 _HE_IS = _compiled(rf"{any_of('memory-words-he-is')} (?:\w+ )?\d")
+_NO_LONGER = _compiled(
+    r"\b(?:(?:is|does|do|are)n'?t|not)\b(.*) any ?more\b|\bno longer\b|\bnicht mehr\b"
+)
+_AROUND_VALUE = _compiled(
+    rf"\b(?:hat|trägt|braucht) (?=jetzt|nun|inzwischen)|{_CHANGED.pattern}"
+    rf"|{any_of('memory-words-he-is', 'memory-words-third-person', 'memory-words-articles')}"
+    r"|\b(?:is|ist|an|in|takes|wears|needs)\b"
+)
+_BY_THE_WAY = _compiled(
+    r",? ?\b(?:by the way|btw|fyi|just so you know|übrigens|nur zur info)\b[,:]?"
+)
+_NUMBER = re.compile(r"\b\d+\b")
 _LIMITING = _compiled(any_of("memory-words-limiting"))
 _MAY_FORGET = _compiled(
     rf"(?P<reason>.*?)[,;.! –—-]*(?:{any_of('memory-words-reasons', 'memory-words-please')},? )*"
@@ -44,6 +63,13 @@ def added_fact(text: str) -> str | None:
     return next(filter(is_about_the_household, whole), None)
 
 
+def fact_by_the_way(text: str) -> str | None:
+    """The fact in "our vet is Dr Roy, by the way"."""
+    fact = _BY_THE_WAY.sub("", text).strip() if len(text) <= _LONGEST else text
+    is_told = fact != text.strip() and statements_in(fact) == (fact,) and is_telling(fact)
+    return fact if is_told else None
+
+
 def without_now(question: str) -> str:
     """A question without its closing "these days", which no fact repeats."""
     return _TRAILING.sub("", question)
@@ -52,7 +78,9 @@ def without_now(question: str) -> str:
 def tells_a_change(text: str) -> bool:
     """Whether a statement says that something is different now."""
     is_short = len(text) <= _LONGEST and "?" not in text
-    return is_short and bool(_CHANGED.search(text) or correction_in(text))
+    return is_short and bool(
+        _CHANGED.search(text) or _NO_LONGER.search(text) or correction_in(text)
+    )
 
 
 def leans_back(text: str) -> bool:
@@ -71,6 +99,31 @@ def updated(fact: str, said: str) -> str | None:
     return (
         next(iter(found.values())) if is_clear and not re.search(r"\d", "".join(reasons)) else None
     )
+
+
+def superseded(fact: str, said: str) -> str | None:
+    """The new fact, if a statement in other words gives it another number, or denies it.
+
+    "Leo's feet have grown, he's a size 31 now"; "the key isn't with Ann any more, Jo has it".
+    """
+    first, *others = clauses = _clauses(said)
+    known = names_in([fact, first])
+    named = (word for word in re.findall(r"\w+", first) if fold(word) in known)
+    person = subject_in(first) or next(named, "")
+    if not tells_a_change(said) or (person and not Question(person).names(fact)):
+        return None
+    if _NO_LONGER.search(first):
+        denied = Question(_NO_LONGER.sub(lambda hit: hit[1] or "", first))
+        return said if others and denied.is_covered_by(fact) else None
+    old, new = _NUMBER.findall(fact), _NUMBER.findall(said)
+    if len(old) != 1 or len(new) != 1 or old == new or len(old[0]) != len(new[0]):
+        return None
+    clause = next(each for each in clauses if new[0] in each)
+    rest = _AROUND_VALUE.sub(" ", _NUMBER.sub("", clause).replace(person or "\0", ""))
+    words = re.findall(r"\w\w+", rest)
+    is_same = all(fold(each) in fold(fact) or _names(each, fact) for each in words)
+    is_named = bool(words) if person else bool(words[1:]) and not subject_in(fact)
+    return _NUMBER.sub(new[0], fact) if is_named and is_same else None
 
 
 def reason_to_forget(text: str) -> str | None:

@@ -43,12 +43,15 @@ _SAID = """
     WHERE role = 'user' AND length(text) <= :longest AND meta ->> 'requester' = :requester
     AND turn != :turn AND conversation != 'mcp' AND conversation NOT GLOB 'key-*.mcp'
     AND (:stems IS NULL OR EXISTS (SELECT 1 FROM json_each(:stems) WHERE text LIKE value))
-    AND (NOT is_command OR instr(text, ', ') AND coalesce((
+    AND (NOT is_command OR (
+        text GLOB '*[,.] *' OR EXISTS (SELECT 1 FROM json_each(:joints) WHERE instr(text, value))
+    ) AND coalesce((
         SELECT meta ->> 'intent' FROM messages WHERE conversation = said.conversation
         AND id > said.id AND role = 'assistant' ORDER BY id LIMIT 1
     ), '') NOT IN ('remember', 'amend_memory', 'forget'))
     ORDER BY id DESC LIMIT :limit
 """
+_JOINTS = json.dumps([" so ", " and ", " because ", " cos ", " also ", " und ", " denn "])
 _BLANKING = (
     "UPDATE messages SET text = replace(text, :text, :erased),"
     " meta = replace(meta, :ascii, :erased)"
@@ -125,7 +128,8 @@ class Remarks:
         self, caller: Caller, stems: str | None = None, limit: int = _NEWEST
     ) -> list[sqlite3.Row]:
         values = {"requester": caller.requester, "turn": caller.turn, "longest": _LONGEST}
-        return await self._store.execute(_SAID, values | {"stems": stems, "limit": limit})
+        values |= {"stems": stems, "limit": limit, "joints": _JOINTS}
+        return await self._store.execute(_SAID, values)
 
 
 def erase(

@@ -20,6 +20,9 @@ from fleet.base.messages import fold
 _WORD = re.compile(r"[^\W_]+(?:['’](?!s\b)[^\W_]+)?")
 _SENTENCE_END = re.compile(r"(?<=[.!?])\s+(?=\w)(?<!\d\. )(?<!\b[DM]r\. )(?<!\bMrs\. )|\n+")
 _CLAUSE_END = re.compile(r"[,;:] | [–—-] ")
+_JOINT = re.compile(rf"{_CLAUSE_END.pattern}| (?=(?:so|and|also|und) )")
+_REASON = re.compile(rf"{_CLAUSE_END.pattern}| (?:because|cos|denn) ")
+_NAMED = re.compile(r"(?<!\?P)<(\w+)>")
 _PERSON, _THING, _DETAIL, _PROPER = "PERSON", "THING", "DETAIL", "PROPER"
 _HOUSEHOLD_GROUPS = ("people", "house", "things", "travel", "papers", "events")
 _LONGEST_TEXT = 600
@@ -65,6 +68,9 @@ class _Language:
     subject: re.Pattern[str]
     telling: re.Pattern[str]
     lending: re.Pattern[str]
+    exact: re.Pattern[str]
+    when_last: re.Pattern[str]
+    kinds: re.Pattern[str]
     forgetting: re.Pattern[str]
     fragment: re.Pattern[str]
     request: re.Pattern[str]
@@ -94,14 +100,19 @@ def statements_in(text: str, *, is_command: bool = False) -> tuple[str, ...]:
     Of a question or a command, only the reason counts: "Mia is ill, what helps?".
     """
     found = []
-    for sentence in _SENTENCE_END.split(text.strip()):
+    sentences = _SENTENCE_END.split(text.strip())
+    for sentence in sentences:
         if _is_order(sentence):
+            last = _REASON.split(sentence)[1:][-1:] if is_command else ()
+            found += filter(_tells_of_somebody, last)
             break
         if asks_to_forget(sentence) or any(_asking(sentence, each) for each in _languages()):
             continue
         if (reason := _before_request(sentence)) is not None:
-            found += [reason] if _is_telling(reason) else []
-        elif not (is_command or "?" in sentence or _is_fragment(sentence)):
+            found += [reason] if is_telling(reason) else []
+        elif is_command:
+            found += [sentence] if sentences[1:] and _tells_of_somebody(sentence) else []
+        elif not ("?" in sentence or _is_fragment(sentence)):
             found.append(sentence)
     return tuple(each for each in found if len(_WORD.findall(each)) >= _FEWEST_WORDS)
 
@@ -109,13 +120,32 @@ def statements_in(text: str, *, is_command: bool = False) -> tuple[str, ...]:
 def is_about_the_household(statement: str) -> bool:
     """Whether a statement names a person, or a thing of the house."""
     tags = {word.tag for each in _languages() for word in _tagged(statement, each)}
-    return not tags.isdisjoint({_PERSON, _THING, _DETAIL, _PROPER}) or _is_telling(statement)
+    return not tags.isdisjoint({_PERSON, _THING, _DETAIL, _PROPER}) or is_telling(statement)
 
 
 def asks_who_has(text: str) -> bool:
     """Whether a text asks who has a thing of the house, which sounds like "who is logged in"."""
     languages = _languages() if len(text) <= _LONGEST_TEXT else ()
     return any(each.lending.match(_line(_asking(text, each))) for each in languages)
+
+
+def asks_when_last(text: str) -> bool:
+    """Whether a text asks when something last happened, which no reminder knows."""
+    languages = _languages() if len(text) <= _LONGEST_TEXT else ()
+    return any(each.when_last.match(_line(_asking(text, each))) for each in languages)
+
+
+def asks_for_a_detail(question: str) -> bool:
+    """Whether a question asks for a name, a date or the like, unlike "can Mia have Nutella?"."""
+    return any(each.exact.search(fold(question)) for each in _languages())
+
+
+def without_kinds(question: str) -> str:
+    """A question without the words that its answer need not repeat: "which city … again"."""
+    question = fold(question)
+    for language in _languages():
+        question = language.kinds.sub("", question)
+    return question
 
 
 def asks_to_forget(text: str) -> bool:
@@ -162,15 +192,31 @@ def names_in(texts: Iterable[str]) -> set[str]:
                 f"so {text[:_LONGEST_TEXT]}", language
             )  # its first word may be a name too
             for hit in language.naming.finditer(line := _line(words)):
-                at = line.count(" ", 0, line.index(_PROPER, hit.start()))
+                group = next((key for key, name in hit.groupdict().items() if name), None)
+                start = hit.start(group) if group else line.index(_PROPER, hit.start())
+                at = line.count(" ", 0, start)
                 found.add(fold(words[at].said))
     return {name for name in found if not any(_is_common(name, each) for each in _languages())}
 
 
+def other_name(text: str) -> set[str]:
+    """The name in "and Tjark?", folded: one word that is no known noun."""
+    for language in _languages() if len(text) <= _LONGEST_TEXT else ():
+        words = _tagged(text, language)
+        rest = [word for word in _after(language.continuing, words) if word.tag != "s"]
+        if len(rest) == 1 and language.continuing.match(_line(words)):
+            name = fold(rest[0].said)
+            patterns = (language.question, language.third_person, language.third_thing)
+            if not (_is_common(name, language) or any(each.match(name) for each in patterns)):
+                return {name}
+    return set()
+
+
 def completed(text: str, before: str, *, was_recalled: bool) -> str:
     """A follow-up as a whole question: "can she have nuts?", or after an answer "and Leo?"."""
+    names = names_in([before]) | other_name(text) if was_recalled else ()
     for language in _languages() if len(text + before) <= _LONGEST_TEXT else ():
-        people, words = _people(_tagged(before, language)), _tagged(text, language)
+        people, words = _people(_tagged(before, language, names)), _tagged(text, language, names)
         lead = language.continuing.match(line := _line(words))
         rest = words[lead[0].count(" ") + 1 :] if lead else []
         is_fragment = 0 < len(rest) <= _LONGEST_FRAGMENT and not language.question.match(
@@ -202,16 +248,22 @@ def with_subject(question: str, subject: str) -> str:
 
 def _before_request(sentence: str) -> str | None:
     """What stands before a later clause that asks or orders."""
-    for hit in _CLAUSE_END.finditer(sentence):
+    for hit in _JOINT.finditer(sentence):
         rest = sentence[hit.end() :]
         if any(each.request.match(_line(_tagged(rest, each))) for each in _languages()):
             return sentence[: hit.start()]
     return None
 
 
-def _is_telling(text: str) -> bool:
+def is_telling(text: str) -> bool:
+    """Whether a statement begins with a person, or a thing of the house."""
     lines = ((each, _line(_after(each.opening, _tagged(text, each)))) for each in _languages())
     return any(language.telling.match(line) for language, line in lines)
+
+
+def _tells_of_somebody(text: str) -> bool:
+    is_plain = "?" not in text and _before_request(text) is None
+    return is_plain and is_telling(text) and bool(subject_in(text) or names_in([text]))
 
 
 def _is_fragment(text: str) -> bool:
@@ -289,11 +341,12 @@ def _tagged(text: str, language: _Language, names: Collection[str] = ()) -> list
 
 def _split(text: str, language: _Language, names: Collection[str]) -> Iterator[_Word]:
     text = re.sub(r"(?i)\b(what|where|when|who|how)['’]s\b", r"\1s", text)
-    for at, said in enumerate(_WORD.findall(text)):
+    words = _WORD.findall(text)
+    for at, said in enumerate(words):
         plain = re.sub("['’]", "", fold(said))
         if plain in names:
             yield _Word(said, _PERSON)
-        elif plain.endswith("s") and plain[:-1] in names:
+        elif plain.endswith("s") and (plain[:-1] in names or _owns(plain, words[at + 1 : at + 2])):
             yield from (_Word(said[:-1], _PERSON), _Word("", "s"))
         elif plain in language.spellings:
             yield from (_Word(word, word) for word in language.spellings[plain].split())
@@ -301,6 +354,12 @@ def _split(text: str, language: _Language, names: Collection[str]) -> Iterator[_
             yield _Word(said, _PROPER)
         else:
             yield _Word(said, plain)
+
+
+def _owns(word: str, following: list[str]) -> bool:
+    """Whether a word with an "s" is a name, to judge by the German noun after it."""
+    is_owned = fold("".join(following)).endswith(tuple(_file()["belongings"].split()))
+    return is_owned and word not in {"s", *_file()["no_owners"].split()}
 
 
 def _is_common(word: str, language: _Language) -> bool:
@@ -371,7 +430,7 @@ def _language(code: str, entries: dict[str, Any]) -> _Language:
 
     def compiled(patterns: str | list[str]) -> re.Pattern[str]:
         text = patterns if isinstance(patterns, str) else "|".join(patterns)
-        while (longer := re.sub(r"<(\w+)>", lambda hit: f"(?:{words[hit[1]]})", text)) != text:
+        while (longer := _NAMED.sub(lambda hit: f"(?:{words[hit[1]]})", text)) != text:
             text = longer
         return re.compile(rf"\b(?:{text.replace('| ', '|')})\b")  # YAML folds lines with a space
 

@@ -8,7 +8,9 @@
 # `<name>` stands for one of the `words`. A question is the household's if it fits `own_first`, or else `own` but not `general`.
 # `request` is a later clause that asks or orders. What stands before it is a remark if it fits `telling`. A `fragment` is none.
 # `lending` asks who has a thing, and `forgetting` asks Muster to forget one.
-# `naming` finds the names of people and pets in what is stored.
+# `naming` finds the names of people and pets: its named group, or else its first PROPER. `when_last` asks about the past,
+# and `exact` for a detail that no other fact about the person implies.
+# `kinds` are the words of a question that its answer need not repeat: "which city".
 
 family: >-
   mum mom mummy mommy dad daddy grandma granny gran nan nana grandpa grandad granddad auntie
@@ -37,6 +39,12 @@ first_names: >-
   till tilda tim timo tina tobias toby tom tommy toni tony torsten ulrike ursula ute uwe valentin vanessa vera vicky victor vincent
   walter wendy werner william wolfgang yasmin yusuf zara zoe
 
+# A German word that ends in "s" before one of these is a name: "Tjarks Klassenlehrerin".
+belongings: >-
+  lehrer lehrerin trainer trainerin erzieher erzieherin arzt aerztin geburtstag groesse termin nummer adresse passwort schule kita
+  freund freundin training unterricht stundenplan allergie blutgruppe impfung
+no_owners: das des was es als aus bis uns ins ans aufs fuers welches dieses jedes eines meines unseres gutes neues sicheres starkes
+
 details: password code pin combination number address passwort kennwort geheimzahl nummer adresse
 
 # After these, a second capitalised word is a surname, even in German.
@@ -56,6 +64,8 @@ languages:
       kin: >-
         son|daughter|kids?|children|boys?|girls?|twins|baby|wife|husband|partner|mother|father|parents|brother|sister|grandmother|grandfather|
         grandson|granddaughter|aunt|uncle|niece|nephew|cousin|neighbou?rs?|boss|friend
+      pet: dog|puppy|cat|kitten|rabbit|hamster|guinea pig|horse|pony|budgie|tortoise
+      name: (?!(<aux>|<wh>|<greeting>|the|an?|in|at|to|who|that|still|always|never|really|just|only|now|often|usually|\w+s|\w+ed)\b)[a-z]+|PROPER
       someone: PERSON|<our> <kin>|the (kids|children|twins|neighbou?rs)|(aunt|uncle|mr|mrs|ms|dr) \w+
       stranger: (?!(<we>|you|he|she|it|they|one|anyone|someone|people|children|women|men|that|this|there|a|an|the)\b)\w*[^\Ws]
       detail: >-
@@ -81,10 +91,14 @@ languages:
     third_person: he|she|his|her|him
     third_thing: it|its|they|their|them
     subject: <someone>
-    telling: <someone>|<our> \w+|the (THING|DETAIL)
+    telling: <someone>|<our> \w+|the (THING|DETAIL)|\w+ (is allergic|cant (have|eat)|lives in)
+    exact: called|name|(phone|mobile) number|birthday|address|blood (type|group)|how old|last
+    when_last: ^when (was|were|did) .*last|^when was the last time
+    kinds: (?<=which )(city|town|country|street|place|day|date|month|food)|(?<=what )(city|town|country|street|day|date|month|food)|again
     lending: (who|(does|did|has) (any|some)(one|body))( still| ever)? (have|has( got)?|got|borrow(ed)?) (<our>|the) THING
     forgetting:
       - (^(<greeting> )*|(you (can|may|could|should)|(can|could|would|will) you|you to|please|feel free to) (\w+ )?(?<!not )(?<!never )(?<!dont ))forget
+      - (so|and|then|just) forget (about|where|what|who|when|that|it|the|<our>|PERSON)
       - (no need to|you dont (need|have) to|you neednt) remember|stop remembering
       - ^(<greeting> |(can|could) you |you can )*(delete|erase|remove|wipe|drop) .*(your (memory|notes)|what i (said|told you))
     fragment: (and|also) (on|at|for|in|to|every)
@@ -95,7 +109,10 @@ languages:
     continuing: and|what about|how about|and what about
     naming:
       - (called|named) PROPER
-      - PROPER (is allergic|likes|loves|hates|s <detail>)
+      - PROPER (is allergic|likes|loves|hates|cant (have|eat)|s( \w+)? <detail>)
+      - (size( \w+)? (is|does)|does) PROPER( (like|hate|eat|wear|take)|$)
+      - <our> (\w+ )?(<kin>|<pet>|THING) (?P<proper>PROPER)
+      - <our> (<kin>|<pet>|THING) (?P<name><name>) (<aux>|\w+s)
     own_first:
       - <wh>( \w+){0,3} did <we>(?! do wrong)
       - ^(do|have) you (still (have|got|know|remember)|(have|got) (<our>|PERSON|the (THING|DETAIL)))
@@ -105,6 +122,7 @@ languages:
       - ^<aux> <someone>
       - ^(?!why|how (do|can|should|could|to))<wh>( \w+){0,3} (?!should|could|would)<aux> <someone>
       - ^why <aux> PERSON
+      - ^when (was|did) \w+ last (\w+ ){0,3}(vaccinated|wormed|fed|jabs?|vet|dentist|doctor)
     general:
       - ^(why|how come|what if|what happens|what would)
       - how (do|can|could|should|would) (<we>|you|one)|how to
@@ -112,7 +130,7 @@ languages:
       - (a|some|any) (good|nice|cheap|quick|healthy|easy|fun)|best|ideal|recommend\w*|suggest\w*|ideas?|tips?|advice
       - is (it|that|this) (normal|safe|ok|okay|bad|good|possible|true|worth|dangerous|legal|healthy)
       - ^(can|could|would|will|are|do) you(?! (know|remember))
-      - invented|discovered|founded|means?|stand for|difference|(how|what) (does|do) .* (work|do)$|made of|used for|in the world|backups?|backed up
+      - ^who (painted|wrote|won|built|composed|directed|sang|sings|designed)|invented|discovered|founded|means?|stand for|difference|(how|what) (does|do) .* (work|do)$|made of|used for|in the world|backups?|backed up
       - ^(can|may) <we>|^(can|may) (<our>|the) (THING|\w+) (eat|have|drink|go)
     own:
       - (^|(<aux>|<wh>|about|in|on|if|whether) )<our>
@@ -122,7 +140,7 @@ languages:
       - ^(can|may) <stranger> (have|eat|drink)
       - ^(is|isnt) <stranger> (allergic|vegetarian|vegan|coming|home|at home|free|ill|sick)
       - ^((what|which)( \w+){0,2} )?does PROPER (like|hate|eat|wear|take)
-      - PROPER (\w+ ){0,2}(come|coming|arrive|arriving|visit|visiting|get back|pick up|finish school)
+      - PROPER (\w+ ){0,2}(come|coming|arrive|arriving|visit|visiting|get back|pick up|finish school)(?! from)
       - <we> (\w+ )?(put|left|leave|keep|kept|park|parked|hid|lent|owe|live|paid|spend|spent|bought|booked|said|told|promised)
       - (do|does) <we> (still )?(have|own)(?! to)|<we> (have )?got|when (do|must|will) <we> (have|need|fly|leave|meet|see|work|pay|go|move)
       - (am|are|was|were) <we>|(where|when|who|what) <we> (am|are|have)
@@ -148,6 +166,8 @@ languages:
       greeting: hey|hi|hallo|morgen|guten morgen|ok|okay|ach|also|und|aber|sag mal|bitte|muster|kurze frage|uebrigens
       filler: eigentlich|denn|nochmal|noch|mal|jetzt|heute|morgen|wieder|gleich|bloss|schon
       kin: sohn|tochter|kind|kinder|baby|frau|mann|mutter|vater|eltern|bruder|schwester|enkel|enkelin|nichte|neffe|nachbarn?|nachbarin|chef|chefin
+      pet: hund|huendin|katze|kater|hase|kaninchen|hamster|meerschweinchen|pferd|pony
+      name: (?!(<aux>|<wh>|<the>|<filler>|und|in|im|aus|von|nicht|nie|immer|\w+t)\b)[a-z]+|PROPER
       someone: (<the> )?PERSON|<our> <kin>|die (kinder|nachbarn)|(tante|onkel|herr|frau|dr) \w+
       soon: heute|morgen|uebermorgen|gestern|(diese|naechste|letzte) woche|am wochenende|(am )?\w+tag|(am )?mittwoch
     spellings: {gibts: gibt es}
@@ -164,7 +184,10 @@ languages:
       frag|lass|weck|dank|angenommen|wenn|tu)e?
     third_thing: es
     subject: <someone>
-    telling: <someone>|<our> \w+|<the> (THING|DETAIL)
+    telling: <someone>|<our> \w+|<the> (THING|DETAIL)|\w+ (vertraegt|wohnt in)
+    exact: heisst|geburtstag|wie alt|zuletzt|letzte mal
+    when_last: ^wann .*(zuletzt|letzte mal|letztes mal)
+    kinds: (?<=welcher )(stadt|strasse)|(?<=welchem )(land|ort|tag|monat)|nochmal|eigentlich
     lending: (wer hat|hat (noch )?(jemand|wer|irgendwer)) (<filler> )*<our> THING
     forgetting:
       - vergiss(?! .*(nicht|nie|niemals))
@@ -179,6 +202,8 @@ languages:
     naming:
       - heisst PROPER
       - PROPER (ist allergisch|vertraegt|mag|hasst)
+      - <our> (<kin>|<pet>|THING) (?P<name><name>) (<aux>|\w+t)
+      - \w*groesse (hat|traegt|braucht) (<filler> )*PROPER
     own_first:
       - (hab|habe|haben|hatte|hatten) <we>(?! .*falsch gemacht)
       - ^(hast|kennst) du (<filler> )*(<our>|PERSON|<the> (THING|DETAIL))
@@ -186,6 +211,8 @@ languages:
       - ^(?!soll)<aux> (<filler> )*<someone>
       - ^(?!warum|wieso|weshalb)(\w+ )?<wh>( \w+){0,2} (?!soll)<aux> (<filler> )*<someone>
       - ^(warum|wieso|weshalb) \w+ PERSON
+      - ^wann \w+ \w+ (<filler> )*(zuletzt|das letzte mal) (\w+ )?(geimpft|entwurmt|gefuettert|beim)
+      - ^was war (das|es) (<filler> )+(was|wo|wie|wer)
     general:
       - ^(warum|wieso|weshalb|was waere|was passiert)
       - man|soll|sollte|sollen|sollten|koennte|koennten|^wie (?!viel|alt|heiss|lautet|ist|war|oft|lange)\w+ <we>
@@ -193,7 +220,7 @@ languages:
       - (ein|eine|einen) (gute|schoene|schnelle|gesunde|einfache)[rsn]?|besten?|ideale?|empfiehlst|empfehlen|tipps?|ideen?
       - ist (es|das) (normal|sicher|ok|okay|schlimm|gut|moeglich|wahr|gefaehrlich|erlaubt|gesund)
       - ^(kannst|koenntest|wuerdest|bist) du
-      - erfunden|entdeckt|gegruendet|^wer hat .*(geschrieben|gemalt|komponiert|gespielt)|backups?|gesichert|bedeutet|unterschied|funktioniert|der welt
+      - erfunden|entdeckt|gegruendet|^wer hat .*(geschrieben|gewonnen|gemalt|komponiert|gespielt)|backups?|gesichert|bedeutet|unterschied|funktioniert|der welt
       - ^(darf|kann) (<our>|<the>) .*(fressen|essen|trinken)
     own:
       - (^|(<aux>|<wh>|<filler>|lautet|ich|in|auf|von|ueber|ob) )<our>

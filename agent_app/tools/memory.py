@@ -19,7 +19,7 @@ from agent_app.memory.amendments import (
 )
 from agent_app.memory.corrections import corrects, rivals
 from agent_app.memory.facts import Memory
-from agent_app.memory.follow_ups import as_answer, updated, without_reason
+from agent_app.memory.follow_ups import as_answer, superseded, updated, without_reason
 from agent_app.memory.relevance import Question
 from agent_app.memory.remarks import LastTurn, Remark
 from agent_app.memory.rows import Remembered
@@ -236,6 +236,7 @@ async def _amendment(memory: Memory, said: str, *told: Fact) -> tuple[str, Fact]
     named = [(updated(m.text, said), m) for m in near if has_same_subject(text, m.text)]
     found = [(new, fact) for new, fact in named if new]
     found = found or [(text, fact) for fact in near if rivals(text, fact.text)]
+    found = found or [(new, fact) for fact in near if (new := superseded(fact.text, said))]
     return found[0] if len(found) == 1 else None
 
 

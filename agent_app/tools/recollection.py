@@ -16,14 +16,18 @@ from agent_app.memory.rows import Remembered
 from agent_app.memory.wording import (
     Asked,
     Scope,
+    asks_for_a_detail,
+    asks_when_last,
     completed,
     names_in,
     names_own_things,
+    other_name,
     question_in,
     refers_back,
     statements_in,
     subject_in,
     with_subject,
+    without_kinds,
 )
 from agent_app.records import Caller, Recalled
 from agent_app.reminders.book import Reminders, owner_of
@@ -75,14 +79,19 @@ class Recollection:
         is_follow_up = last.intent in _MEMORY_TURNS and refers_back(said)
         subject = await self._subject(caller) if is_follow_up else ""
         text = with_subject(text, subject)
-        stored = [*await self._told(text, caller), *await self._planned(caller)]
-        asked = question_in(text, names_in(each.text for each in stored)) or asked
+        told = await self._told(text, caller)
+        stored = [*told, *await self._planned(caller)]
+        names = names_in([text, *(each.text for each in stored)])
+        names |= other_name(said) if text != said else set()
+        asked = question_in(text, names) or asked
         if is_follow_up:
             asked = asked._replace(text=said, scope=Scope.HOUSEHOLD)
             # Another person's number is not hers.
             is_hers = Question(subject).names
             stored = [q for q in stored if last.shows(q.text) or is_hers(q.text)]
         answers, related = _sifted(asked, stored)
+        if asks_when_last(text):  # a reminder is about the future
+            answers, related = ([q for q in each if q in told] for each in (answers, related))
         if answers:
             return Answer(quotes.recalled(answers, caller.language), RECALLED)
         if asked.scope is not Scope.HOUSEHOLD:
@@ -137,6 +146,7 @@ class Recollection:
         if is_changed and await is_news(self.memory, text):
             return Answer(text, _AMEND, is_call=True)
         fact = follow_ups.added_fact(text) if last.intent in {_REMEMBER, _AMEND} else None
+        fact = fact or follow_ups.fact_by_the_way(text)
         return Answer(fact, _REMEMBER, is_call=True) if fact else None
 
     async def _told(self, text: str, caller: Caller) -> list[Quote]:
@@ -193,7 +203,7 @@ def _sifted(asked: Asked, stored: Sequence[Quote]) -> tuple[list[Quote], list[Qu
 
     Both are about the people that it names: Leo's shoe size is not Mia's.
     """
-    question = Question(follow_ups.without_now(asked.text))
+    question = Question(without_kinds(follow_ups.without_now(asked.text)))
     if asked.scope is Scope.OPEN:  # a passing remark must not stand in for the world's knowledge
         return [q for q in stored if not q.is_remark and question.is_covered_by(q.text)], []
     people = [*map(Question, asked.people)]
@@ -203,4 +213,9 @@ def _sifted(asked: Asked, stored: Sequence[Quote]) -> tuple[list[Quote], list[Qu
         for each in about
         if question.is_answered_by(each.text, 0) or question.is_met_by(each.text)
     ]
+    if asks_for_a_detail(asked.text):  # who she is says nothing of her birthday
+        words = (word for word in asked.text.split() if word not in asked.people)
+        detail = Question(" ".join(words))
+        answers = [each for each in answers if detail.touches(each.text) or not people]
+        return answers, [each for each in about if detail.is_mentioned_in(each.text)]
     return answers, [each for each in about if people or question.is_mentioned_in(each.text)]

@@ -31,6 +31,12 @@ missed-things = Ich bin nicht sicher, was du möchtest, und habe nichts geänder
 missed-undo = Deine letzte Änderung rückgängig machen
 missed-forget = „{ $text }“ vergessen
 missed-clock = Ich habe nicht verstanden, welche Uhrzeit du meinst. Frag zum Beispiel „wie spät ist es in Tokio?“
+missed-chat =
+    { $mood ->
+        [weary] Oje, das klingt anstrengend.
+        [glad] Das klingt schön!
+       *[musing] Verstehe! Ich bin da, wenn du etwas brauchst.
+    }
 missed-remark = Notiert. Sag „ja“, wenn ich es mir auch als Tatsache merken soll.
 doubt-sorry = Entschuldige, ich bin nicht sicher, was du brauchst.
 doubt-words = { $words } habe ich nicht verstanden und deshalb noch nichts getan.

@@ -29,6 +29,12 @@ missed-things = I am not sure what you want, and have changed nothing. There is:
 missed-undo = Undo your last change
 missed-forget = Forget “{ $text }”
 missed-clock = I did not understand which time you mean. Ask, for example, “what time is it in Tokyo?”
+missed-chat =
+    { $mood ->
+        [weary] Oh dear, that sounds trying.
+        [glad] That is nice to hear!
+       *[musing] I see! I am here if you need anything.
+    }
 missed-remark = Noted. Say “yes” if I should also remember it as a fact.
 doubt-sorry = Sorry, I am not sure what you need.
 doubt-words = I did not understand { $words }, so I have done nothing yet.

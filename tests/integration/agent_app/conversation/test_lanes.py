@@ -44,7 +44,7 @@ CALLS = {
     ),
 }
 PARMESAN, BILL, EGGS = CALLS
-NO_ACTION = "I usually eat at 7"
+NO_ACTION = "I like to eat early"
 Body = dict[str, Any]
 
 
@@ -151,10 +151,10 @@ def test_a_claim_is_a_hand_over(owner: Owner, monkeypatch: pytest.MonkeyPatch) -
     monkeypatch.setattr(owner.expert, "script", lambda b: claim if is_talk(b) else fake_model(b))
     with without(["household"]):
         reply = owner.say(PARMESAN)
-    has_tools = "tools" in owner.expert.requests[-1]
+    has_tools = any("tools" in body for body in owner.expert.requests)
     assert ["add_to_list"] * has_tools == [each.tool for each in reply.looks]
     assert claim.say[0] not in reply.text
-    assert has_tools or reply.text.startswith("I have not changed any list.")
+    assert has_tools or not owner.expert.requests
 
 
 def test_a_claim_that_no_tool_makes_true_is_denied(

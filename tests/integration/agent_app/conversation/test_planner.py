@@ -182,7 +182,7 @@ def test_undo_may_have_fillers(small: Small) -> None:
 
 
 def test_a_statement_that_is_handed_over_is_noted_after_one_request(small: Small) -> None:
-    reply = small.say("I usually eat at 7", "note()", hands_over="MEMORY")
+    reply = small.say("I like to eat early", "note()", hands_over="MEMORY")
     assert ([], 1, "Noted.") == (reply.looks, len(small.expert.requests), reply.text[:6])
 
 
@@ -211,7 +211,7 @@ def test_code_is_a_span_of_the_turn(small: Small) -> None:
 
 def test_a_missed_request_of_the_household_gets_an_example(small: Small) -> None:
     with without(["household"]):
-        reply = small.say("we ran out of tea, jot that down", "", hands_over="LIST")
+        reply = small.say("any ideas for the shopping?", "", hands_over="LIST")
     assert ([], True) == (reply.looks, reply.text.startswith("I have not changed any list."))
 
 

@@ -278,3 +278,58 @@ def test_the_reason_for_a_request_is_a_remark_and_the_request_is_none(house: Hou
     house.say("buying boots for Leo, what size is he", "coach rang, push Leo's one to friday")
     assert house.say("which city does my brother live in").endswith("Jon lives in Lima”")
     assert house.say("what did I tell you about Leo").endswith("said: “Leo has a nut allergy”")
+
+
+@pytest.mark.parametrize(
+    ("told", "question", "part"),
+    [
+        (
+            "my cousin Rhodri lives in Lima, what time is it in Lima?",
+            "which town is Rhodri in",
+            "Lima",
+        ),
+        (
+            "unsere katze minka verträgt keine milch also setz futter auf die einkaufsliste",
+            "was war das nochmal was minka nicht verträgt",
+            "keine milch",
+        ),
+        ("put oats on the shopping list because Leo can't have rye", "what can't Leo have", "rye"),
+        (
+            "remember that Tjark's shoe size is 29",
+            "what size does Tjark take|and Ffion?",
+            "don't know",
+        ),
+        ("remember that Tjark's shoe size is 29", "Wie heißt Tjarks Trainer?", "weiß ich nicht"),
+        (
+            f"remember that {SIZE}|Leo's feet have grown, he's a size 31 now",
+            "what size is Leo",
+            "is 31",
+        ),
+        (f"remember that {SIZE}|Leo's hat size is 52 now", "what is Leo's shoe size", "is 30"),
+        (
+            f"remember that {KEY}|the spare key is back so forget where it was|yes",
+            "where is the spare key",
+            "don't know",
+        ),
+    ],
+)
+def test_what_was_told_in_free_words_is_found(
+    house: House, told: str, question: str, part: str
+) -> None:
+    house.say(*told.split("|"))
+    assert part in house.say(*question.split("|"))
+    assert [] == house.expert.requests
+
+
+@pytest.mark.parametrize(
+    ("text", "start"),
+    [
+        ("ugh this kitchen is a total mess", "Oh dear"),
+        ("vielleicht fahren wir da nächstes Jahr mal hin", "Verstehe"),
+        ("der Trainer hat geschrieben, leg das auf Montag", "Das habe ich nicht verstanden"),
+        ("no make it half six", "I did not understand"),
+    ],
+)
+def test_muster_itself_answers_what_is_no_talk(house: House, text: str, start: str) -> None:
+    assert house.say(text).startswith(start)
+    assert [] == house.expert.requests

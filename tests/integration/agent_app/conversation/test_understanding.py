@@ -54,6 +54,7 @@ BUTTONS = {
     "flow_stop_expert": "kill coder",
     "start_job": "start the job wiki",
     "update_job": "update the application wiki",
+    "remove_job": "remove the application wiki",
     "publish_job": "open wiki to the household",
     "flow_place_experts": "rebalance the models",
     "flow_serve_model": "serve the model qwen3-0.6b on lab-2",
@@ -83,6 +84,7 @@ BUTTONS = {
 ONLY_ON_THE_PAGE = {"approve_installs", "restore_volume", "restore_cluster", "backup_volume_as_is"}
 ONLY_ON_THE_PAGE |= {"move_control_node", "set_address", "flow_add_model"}
 ONLY_ON_THE_PAGE |= {"move_volume", "delete_file", "rename_file"}  # chosen from a list
+ONLY_ON_THE_PAGE |= {"replace_machine"}  # its preview shows what is lost
 ONLY_ON_THE_PAGE |= {"update_muster", "restore_muster"}  # they follow a check on the page
 # The page's other requests, with their intent. None: a part of chatting or signing in.
 REQUESTS = {

@@ -174,7 +174,11 @@ def is_bare_answer(text: str) -> bool:
 def _amended(fact: str, said: str) -> str | None:
     """After "Leo's size is 30", "he is 8" tells his age."""
     is_of_the_owner = _HE_IS.search(said.replace("’", "'")) and re.search(r"\w['’]s ", fact)
-    if is_of_the_owner and not _names(said, fact):
+    owner = re.match(r"(\w+)['’]s ", fact)
+    is_his_age = owner and re.search(
+        rf"(?i)\b{owner[1]}(?: is| ist|['’]s) (?:now |jetzt )?\d", said
+    )
+    if is_his_age or (is_of_the_owner and not _names(said, fact)):
         return None
     return amended(fact, _TRAILING.sub("", said))
 

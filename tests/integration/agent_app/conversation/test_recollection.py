@@ -215,6 +215,7 @@ SKIS = "die Skier stehen beim Sporthaus Lang, Box 4"
             ["buying boots for leo, what size is he", "he's grown, its 31 now"],
             ["Leo's shoe size is 31"],
         ),
+        ([SIZE], ["Leo is 10 now"], [SIZE]),
         ([SIZE], ["Leo's shoe size is 32 now"], ["Leo's shoe size is 32"]),
         ([SIZE], ["what is Leo's shoe size", "Mia has grown, it's 35 now"], [SIZE]),
         ([SIZE], ["what is Leo's shoe size", "he is 8 now"], [SIZE]),

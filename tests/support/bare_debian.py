@@ -196,7 +196,7 @@ class Laptop:
 
         def answers() -> bool:
             with suppress(httpx.TransportError):
-                return self.request("GET", "machines").is_success
+                return self.request("GET", "fleet").is_success
             return False
 
         wait_for("the agent", answers, 300)

@@ -23,6 +23,11 @@ class Parted:
         return is_timed or has(words, "keeping", "doubting")
 
     @property
+    def is_idle(self) -> bool:
+        """Whether the remark is only "oh, by the way" or the like."""
+        return not _without_interjections(self.aside)
+
+    @property
     def is_vague(self) -> bool:
         """Whether the remark has no sign of a statement, so that it may say which are meant."""
         words = spelt(_without_interjections(self.aside))
@@ -32,7 +37,7 @@ class Parted:
     @property
     def is_joined(self) -> bool:
         """Whether "and" stands between the two, so that the remark is hardly a reason."""
-        if not _without_interjections(self.aside):
+        if self.is_idle:
             return False
         is_first = self.aside[0].start < self.request.pieces[0].start
         before, after = (self.aside, self.request.pieces)[:: 1 if is_first else -1]
@@ -55,6 +60,15 @@ def partings(sentence: Sentence) -> Iterator[Parted]:
         if _begins_with_a_remark(sentence, at):
             request = [piece for piece in rest if not is_a(piece.word, "therefore")]
             yield Parted(replace(sentence, pieces=request or rest), first)
+
+
+def without_idle_end(sentence: Sentence) -> Iterator[Sentence]:
+    """The sentence, and then what is left of it without a closing remark that cannot matter."""
+    yield sentence
+    for parted in partings(sentence):
+        is_last = parted.aside[-1] is sentence.pieces[-1]
+        if is_last and not (parted.may_matter or parted.may_ask_more or parted.is_vague):
+            yield parted.request
 
 
 def pointing_back(sentence: Sentence) -> Iterator[tuple[Sentence, Sentence]]:
@@ -98,7 +112,8 @@ def _begins_with_a_remark(sentence: Sentence, at: int) -> bool:
     is_paused, core = _has_pause(sentence, at), _without_interjections(aside)
     is_order = pattern("orders", "imperatives", "requesting").match(following)
     if not core:
-        return bool(is_paused or is_order) and not is_a(aside[-1].word, "negations")
+        is_last = not pattern("interjections").match(following)
+        return is_last and not is_a(aside[-1].word, "negations")
     words, language = spelt(core), sentence.language
     is_statement = _states(words, language, "likely_verbs", "commenting", "negations")
     if not core[1:] or (not is_statement and pattern("qualifying").match(words)):
@@ -109,7 +124,8 @@ def _begins_with_a_remark(sentence: Sentence, at: int) -> bool:
         return False  # "Aunt Jo | set a timer"
     is_negated = has(words, "negations") and not has(words, "negated_states")
     is_unfinished = is_a(core[-1].word, "leaning", "determiners", "speakers", "negations")
-    return bool(is_order) and not (is_unfinished or is_negated)
+    is_next = is_a(core[-1].word, "settled") and is_statement and pattern("nouns").match(following)
+    return bool(is_order or is_next) and not (is_unfinished or is_negated)
 
 
 def _states(words: str, language: str, *signs: str) -> bool:

@@ -46,10 +46,12 @@ class Frames:
         inside = [0, *accumulate(map(self._cost_inside, words))]
         cuts = [at for at in range(count + 1) if sentence.may_cut(at)]
         reason = min(positions(words, "reasons"), default=count)
+        opening = re.match(rf"(?:{pattern('interjections').pattern} )*", " ".join(words))
+        first = len(opening[0].split()) if opening else 0
         starts = {
             at: outside[at] + self._cost(padded[at], _VALUE) - inside[at]
             for at in cuts
-            if at < min(reason, _LONGEST_SIDE)
+            if first <= at < min(reason, _LONGEST_SIDE)
             and not is_a(words[at], "joints", "fillers", "clitics")
         }
         ends = {

@@ -126,7 +126,7 @@ class Interpreter:
 
     async def read(self, sentence: Sentence, situation: Situation) -> Reading | None:
         """The calls that a turn asks for, or a question; None if it is not the household's."""
-        sentence = with_mended_times(sentence)
+        sentence = list_phrases.with_its_list(with_mended_times(sentence), situation)
         for right in mendings(sentence):
             reading = await self._as_typed(right, situation)
             if reading and keeps_the_texts(reading, sentence):
@@ -199,7 +199,7 @@ class Interpreter:
     async def _beside_a_remark(self, sentence: Sentence, situation: Situation) -> Reading | None:
         """The request in a turn that also gives a reason, or tells something."""
         cuts = islice(partings(sentence), _MOST_CUTS)
-        for parted in sorted(cuts, key=lambda each: not each.is_joined):
+        for parted in sorted(cuts, key=lambda each: (not each.is_joined, each.is_idle)):
             known = after_remark(parted.aside, situation)
             clauses = await self.clauses(parted.request, known)
             if not _is_clear(clauses):
@@ -210,7 +210,7 @@ class Interpreter:
                 continue
             # In "Ben's cereal, milk and tea on the list", the beginning is an item too.
             is_cut = clauses[0].request.is_value_first and parted.aside[0] is sentence.pieces[0]
-            if not (is_cut and clauses[0].tool in LIST_CHANGES):
+            if parted.is_idle or not (is_cut and clauses[0].tool in LIST_CHANGES):
                 both = await self._with_the_remark(sentence, parted, clauses, situation)
                 return both or _despite(sentence, parted, clauses)
         return None
@@ -268,7 +268,7 @@ class Interpreter:
     async def _clause(self, sentence: Sentence, situation: Situation) -> Clause | None:
         if list_calls.means_the_ticked(sentence):
             request = Request(sentence, situation, self.frames["tidy"], range(0), is_grounded=True)
-            return Clause("tidy", request, list_calls.tidy(request), (), 1)
+            return Clause("tidy", request, list_calls.without_the_ticked(request), (), 1)
         scores = await self.score(sentence)
         against = scores[NONE] + max(0, scores[MESSAGE])
         ranked = sorted(_CALLS, key=scores.__getitem__, reverse=True)[:_CONSIDERED]
@@ -298,12 +298,17 @@ def _is_clear(clauses: Sequence[Clause]) -> bool:
 
 def _leaves_no_room(clauses: Sequence[Clause]) -> bool:
     """Whether no remark can hide in a reading's value. A reminder's text keeps its own."""
-    if any(each.intent == "reminder" and each.request.inside for each in clauses):
-        return True
+    for each in clauses:
+        if each.intent == "reminder" and each.request.inside:
+            return bool(clauses[1:]) or not each.unread or each.unread[-1] > each.request.span.start
     if clauses[1:] and not clauses[0].unread:
         return True
-    return _is_clear(clauses) and (
-        clauses[0].request.is_grounded or not clauses[0].request.inside[2:]
+    if not _is_clear(clauses):
+        return False
+    request = clauses[0].request
+    is_odd = has(spelt(request.inside), "orders", "speakers", "therefore", "stating_verbs")
+    return (request.is_grounded or not request.inside[2:]) and not (
+        is_odd and request.is_value_first
     )
 
 

@@ -35,6 +35,10 @@ def add(request: Request) -> Reading | None:
     _widen_to_reference(request)
     name = _list_of(request)
     is_continued = request.inside and request.situation.before.tool in LIST_TOOLS
+    inside = spelt(request.inside)
+    is_food = has(inside, "staples", "goods") and not has(inside, "placing")
+    if name is None and not is_continued and is_food and request.says("noting"):
+        name = _title(request, SHOPPING)
     if name is None and not (is_continued or _is_about_entries(request)):
         return None
     # "Put milk back on the list" opens an item again, and "milk on the list?" asks.
@@ -134,7 +138,12 @@ def clear(request: Request) -> Reading | None:
     return request.call("clear_list", list=name) if is_meant else None
 
 
-def tidy(request: Request) -> Reading:
+def tidy(request: Request) -> Reading | None:
+    """A mere "well done" removes nothing."""
+    return without_the_ticked(request) if request.says("removing") else None
+
+
+def without_the_ticked(request: Request) -> Reading:
     return request.call("clear_list", list=_list_of(request), only_ticked=True)
 
 

@@ -4,24 +4,108 @@ import re
 from collections.abc import Iterable
 from dataclasses import replace
 
-from agent_app.household.reading import LIST_TOOLS, Reading, Situation, call_of
-from agent_app.household.sentence import Pieces, Sentence
-from agent_app.household.vocabulary import expressions, pattern
-from agent_app.lists.words import ListName, fitting, items_in, list_named
+from agent_app.household.asides import without_idle_end
+from agent_app.household.frames import WEIGHTY
+from agent_app.household.grounding import named_in
+from agent_app.household.list_calls import are_plain_items, is_on_a_list
+from agent_app.household.reading import LIST_CHANGES, LIST_TOOLS, Reading, Situation, call_of
+from agent_app.household.sentence import TIMES, Pieces, Sentence, plain_words, spelt
+from agent_app.household.vocabulary import expressions, has, pattern
+from agent_app.lists.words import SHOPPING, ListName, fitting, items_in, list_named
+
+_LONGEST_ITEM = 4
+_EDITS = {"in_the_basket": "tick_off", "not_got": "untick", "not_needed": "remove_from_list"}
 
 
 def reading_of(sentence: Sentence, situation: Situation) -> Reading | None:
-    before = situation.before
-    if (
-        before.is_done
-        and before.tool in LIST_TOOLS
-        and _parts(sentence, "reading_back") is not None
+    if asked := _asked(sentence, situation):
+        return asked
+    changes = (_moved, _all_but, _edited, _needed, _with_amount)
+    for each in () if sentence.is_question else without_idle_end(sentence):
+        if reading := next(filter(None, (change(each, situation) for change in changes)), None):
+            return reading
+    return None
+
+
+def with_its_list(sentence: Sentence, situation: Situation) -> Sentence:
+    """While there is a camping list, "the camping one" is that."""
+    if "one" not in sentence.masked.split():
+        return sentence
+    for hit in re.finditer(
+        r"(?i)\b(?:on|to|off|from) (?:the|my|our) (\w+(?: \w+)?) one\b", sentence.source
     ):
-        name = before.calls[-1].arguments.get("list")
-        return Reading((call_of("read_list", sentence.language, list=name),))
-    if sentence.is_question:
+        said = {*plain_words(hit[1])}
+        titles = [name.title(sentence.language) for name in situation.lists]
+        own = [title for title in titles if said <= {*plain_words(title)}]
+        is_reminder = any(said <= {*plain_words(each.text)} for each in situation.reminders)
+        if len(own) == 1 and not is_reminder:
+            text = sentence.source[: hit.start(1)] + own[0] + sentence.source[hit.end() :]
+            return Sentence.of(text, sentence.language)
+    return sentence
+
+
+def _asked(sentence: Sentence, situation: Situation) -> Reading | None:
+    before, language = situation.before, sentence.language
+    is_continued = before.is_done and before.tool in LIST_TOOLS
+    name = before.calls[-1].arguments.get("list") if is_continued else None
+    if _parts(sentence, "reading_back") is not None and is_continued:
+        return Reading((call_of("read_list", language, list=name),))
+    parts = _parts(sentence, "written_down") or (is_continued and _parts(sentence, "on_there"))
+    if parts and _are_goods(sentence, parts["items"]):
+        said = sentence.said(parts["items"])
+        if (
+            is_continued
+            or has(spelt(parts["items"]), "staples", "goods")
+            or is_on_a_list(said, situation)
+        ):
+            return Reading((call_of("find_on_list", language, items=said, list=name),))
+    return None
+
+
+def _edited(sentence: Sentence, situation: Situation) -> Reading | None:
+    """As in "wipes are in the basket". But "the rice is done" may mean a timer."""
+    for kind, tool in _EDITS.items():
+        parts = _parts(sentence, kind)
+        if (
+            parts
+            and _are_goods(sentence, parts["items"])
+            and not named_in(parts["items"], situation)
+        ):
+            said = sentence.said(parts["items"])
+            if _holding(items_in(said), (), situation):
+                return Reading((call_of(tool, sentence.language, items=said),))
+    return None
+
+
+def _needed(sentence: Sentence, situation: Situation) -> Reading | None:
+    parts, before = _parts(sentence, "needed_too"), situation.before
+    if not (parts and _are_goods(sentence, parts["items"])):
         return None
-    return _moved(sentence, situation) or _all_but(sentence, situation)
+    is_continued = before.is_done and before.tool == "add_to_list"
+    if not (is_continued or has(spelt(parts["items"]), "staples", "goods")):
+        return None
+    shopping = ListName(SHOPPING).title(sentence.language)
+    name = before.calls[-1].arguments.get("list") if is_continued else shopping
+    said = sentence.said(parts["items"])
+    return Reading((call_of("add_to_list", sentence.language, items=said, list=name),))
+
+
+def _with_amount(sentence: Sentence, situation: Situation) -> Reading | None:
+    """As in "make that two packs of rice", while rice is on a list."""
+    parts = _parts(sentence, "new_amount") if situation.before.tool in LIST_CHANGES else None
+    if not (parts and _are_goods(sentence, parts["new"])):
+        return None
+    old, new = sentence.said(parts["items"]), sentence.said(parts["new"])
+    call = call_of("replace_on_list", sentence.language, old=old, new=new)
+    return Reading((call,)) if _holding([old], (), situation) else None
+
+
+def _are_goods(sentence: Sentence, pieces: Pieces) -> bool:
+    said, words = sentence.said(pieces), spelt(pieces)
+    is_other = has(words, *WEIGHTY, "speakers", "stating_verbs", "subjects", "fleet", "abstract")
+    is_long = any(plain_words(item)[_LONGEST_ITEM:] for item in items_in(said))
+    is_timed = any(piece.word in TIMES for piece in pieces)
+    return not (is_other or is_long or is_timed) and are_plain_items(said, sentence.language)
 
 
 def before_what_is_left(sentence: Sentence) -> Sentence | None:
@@ -81,15 +165,9 @@ def _quoted(items: Iterable[str]) -> str:
 
 def _parts(sentence: Sentence, kind: str) -> dict[str, Pieces] | None:
     """The named parts of the form of this kind that the whole sentence has."""
-    masked = sentence.masked
+    masked, opening = sentence.masked, pattern("interjections", "amending", "requesting", "joints")
     for form in expressions(kind):
-        hit = re.search(rf"(?<!\w){form}$", masked)
-        opening = (
-            pattern("interjections", "requesting", "joints").sub("", masked[: hit.start()])
-            if hit
-            else ""
-        )
-        if hit and not opening.strip():
+        if hit := re.fullmatch(rf"(?:{opening.pattern} )*{form}", masked):
             return {
                 name: sentence.pieces[masked.count(" ", 0, hit.start(name)) :][: len(words.split())]
                 for name, words in hit.groupdict().items()

@@ -155,7 +155,7 @@ def _list_at(sentence: Sentence, at: int) -> _Found:
         if hit := pattern(f"{key}_list").match(f"{before} {ahead}", len(before) + 1):
             end, name = at + len(hit[0].split()), ListName(key).title(sentence.language)
             return end, [Piece(Mark.LIST, pieces[at].start, pieces[end - 1].end, name)]
-    name = _name_at(pieces, at)
+    name = _name_at(sentence, at)
     noun = at + len(name)
     if noun == len(pieces) or not is_a(pieces[noun].word, "list_nouns"):
         return None
@@ -191,7 +191,7 @@ def _named_list(sentence: Sentence, at: int, noun: int) -> _Found:
         return None
     if is_bare and is_a(after, "list_called", "list_of"):
         first = end + 1 + is_a(spelt(pieces[end + 1 : end + 2]), "determiners")
-        name = _name_at(pieces, first)
+        name = _name_at(sentence, first)
         is_advice = (
             is_a(after, "list_of") and has(before, "indefinite") and not has(before, "creating")
         )
@@ -202,11 +202,13 @@ def _named_list(sentence: Sentence, at: int, noun: int) -> _Found:
     return end, [Piece(Mark.LIST, pieces[at].start, pieces[end - 1].end, "" if is_bare else value)]
 
 
-def _name_at(pieces: Pieces, at: int) -> Pieces:
+def _name_at(sentence: Sentence, at: int) -> Pieces:
     """The words from here on that may be part of a list's name."""
     others = ("harmless", "determiners", "indefinite", "no_names", "list_nouns", "questions")
     name: list[Piece] = []
-    for piece in pieces[at : at + _LONGEST_NAME + 1]:
+    for piece in sentence.pieces[at : at + _LONGEST_NAME + 1]:
+        if name and re.search(r"[,;:\n]", sentence.gap(at + len(name))):
+            break
         is_other = is_a(piece.word, *others, "exceptions", "conditions")
         if is_other and not (is_a(piece.word, "list_names") or (name and piece.word == "s")):
             break

@@ -18,6 +18,8 @@ _WORD = re.compile(r"[0-9]+|[^\W0-9_]+[+#]*")
 # Two names with one possessive. At the start, a capital may only be the sentence's.
 _OWNERS = r"\b[A-Z][a-z]+ (?:and|&) [A-Z][a-z]+['’]s\b"
 _BRAND = rf"(?<!^){_OWNERS}|{_OWNERS}(?! *\w)"
+# "Soap, the green one" is one item.
+_WHICH_KIND = r", the \w+ (?:ones?|kind|sort)\b"
 
 
 @dataclass(frozen=True)
@@ -144,7 +146,7 @@ def _parts(said: str, known: Collection[str] = ()) -> list[str]:
     text = clean(said, keep="\n")
     pairs = sorted([*word_list("lists-words-pairs"), *known], key=len, reverse=True)
     spelt = "|".join(re.sub("['’]", "['’]?", re.escape(pair)) for pair in pairs)
-    whole = rf"\([^()]*\)|(?i:(?<!\w)(?:{spelt})(?!\w))|{_BRAND}"
+    whole = rf"\([^()]*\)|(?i:(?<!\w)(?:{spelt})(?!\w))|{_BRAND}|{_WHICH_KIND}"
     masked = re.sub(whole, lambda hit: "_" * len(hit[0]), unquoted(text))
     joint = (
         rf"(?i)[;\n]|(?<!\d),|,(?!\d)|(?<=[\s,])(?<!-\s){word_pattern('lists-words-joints')}(?=\s)"

@@ -176,6 +176,12 @@ words that change nothing: |
   she wouldnt let me cancel the timer => -
   I didnt say cancel the timer => -
   my wife put milk on the list => -
+  its done early so stop the timer thanks => cancel_reminder(which=the timer)
+  so nudeln sind drin timer 9 minuten => set_timer(duration=9 minuten)
+  oh by the way the ketchup is all gone => add_to_list(items=the ketchup; list=shopping list)
+  school emailed, remind me tuesday 8am about the trip => set_reminder(when=tuesday 8am; text=the trip)
+  if it rains, remind me at 8 to take the washing in => ?
+  well done => -
 
 slips of the finger: |
   reimnd me at 9 to ring Alam => set_reminder(when=at 9; text=ring Alam)
@@ -194,6 +200,15 @@ lists in free words: |
   get rid of everything thats ticked off => clear_list(only_ticked=True)
   hau raus was schon abgehakt ist => clear_list(only_ticked=True)
   dont clear the ticked items => -
+  the potatoes are in the basket => tick_off(items=the potatoes)
+  oops didnt actually get the milk => untick(items=the milk)
+  potatoes can go, we've got rice => remove_from_list(items=potatoes)
+  potatoes can go if you like => -
+  Ben finished the cereal again so we need more => add_to_list(items=the cereal; list=shopping list)
+  make a list for the trip: tent, stove => add_to_list(items=tent, stove; list=trip list)
+  whats on the shopping one => read_list(list=shopping list)
+  schreib Eier und Mehl auf, wir backen => add_to_list(items=Eier und Mehl; list=Einkaufsliste)
+  add the flour to the bowl => -
   got the milk whats left => tick_off(items=the milk), read_list()
   got everything but the milk and the potatoes => tick_off(items=toilet roll; list=shopping list)
   move the milk to the deli list => add_to_list(items=milk; list=deli list), remove_from_list(items=milk; list=shopping list)

@@ -100,6 +100,7 @@ affirming: >-
 refusing: nein, nee, nichts, lass es, vergiss es, abbrechen
 amending: nein, nee, ach, halt, quatsch, entschuldigung
 replacing:
+  - (statt|anstatt) (?P<old>.+?) (, )?lieber (?P<new>.+)
   - (nicht|keine?n?) (?P<old>.+?) (,|sondern) (sondern )?(?P<new>.+)
   - (ich meinte? |lieber )?(?P<new>.+?) (, )?(nicht|statt|anstatt) (?P<old>.+)
   - (ich meinte?|lieber) (?P<new>.+)
@@ -108,7 +109,8 @@ continuing:
   - (und auch noch|und noch|und auch|auch noch|und|außerdem) (?P<new>.+?)( auch)?
   - (?P<new>.+?) auch( noch)?
 
-fillers: noch, schon, auch, gerade
+fillers: >-
+  noch, schon, auch, gerade, danke, kann
 particles: fort, weiter, wieder, ab, aus, an, um, weg, runter, hinzu
 asking: >-
   ^(ist|sind|läuft|laufen|steht|stehen|gibt|wann), ^(habe?|haben) (ich|wir)
@@ -158,7 +160,8 @@ some: etwas
 speakers: ich, wir, er, sie, es, jemand, niemand
 stating_verbs: >-
   ist, sind, war, waren, hat, haben, habe?, wird, kommt, kommen, muss, braucht, wohnt, lebt, fällt, wurde,
-  wurden, gibt, gibts, geht, will, wollen, kann, müssen, bleibt, bleiben, hatte, hatten, dauert, mag, schläft
+  wurden, gibt, gibts, geht, will, wollen, kann, müssen, bleibt, bleiben, hatte, hatten, dauert, mag, schläft,
+  klingelt, kocht
 likely_verbs: >-
   ge\w{3,}(t|en), (ab|an|auf|aus|ein|um|weg)ge\w{3,}(t|en), (ver|er|be)\w{3,}t
 therefore: also, deshalb, darum, daher, deswegen
@@ -187,10 +190,11 @@ commenting: >-
   zum glück, sich erledigt, mein fehler, zu spät
 statement_openers: >-
   hat sich, (hab|habe|haben|brauch|brauche|brauchen) (ich|wir) (schon|nicht mehr), (ist|sind) (schon|eh|ja),
-  was für ein\w* \w+$
+  was für ein\w* \w+$, (gabs|gab es|gibts|gibt es|hatten sie) (nicht|keine?n?),
+  (hab|habe|haben)( \w+){0,3} gefunden
 interjections: >-
   ach( so| ja| nee| übrigens)?, egal, warte, moment, ok, okay, oh( je| nein| mann)?, ups, mist, mensch, mann,
-  puh, na( gut)?, also, so, gut, super, danke, ja, hey, sorry, übrigens, noch was, bevor ich es vergesse,
+  puh, na( gut)?, also, so, danke, ja, hey, sorry, übrigens, noch was, bevor ich es vergesse,
   bevor ichs vergesse, weißt du was, sei so (gut|lieb|nett)( und)?
 qualifying: >-
   für, in, im, auf, an, am, um, zu, zum, zur, von, vom, mit, ohne, bis, ab, nach, vor, bei, beim, nur,
@@ -232,9 +236,29 @@ afterthoughts: >-
 what_is_left: >-
   (und )?was (fehlt|brauchen wir|bleibt)( jetzt| dann)?( noch)?$
 reading_back: >-
-  lies( mir)?( das| sie| es| die)?( nochmal| noch)? vor, was steht( da| jetzt| alles| schon| noch)* drauf
+  lies( mir)?( das| sie| es| die)?( nochmal| noch)? vor, was steht( da| jetzt| alles| schon| noch)* drauf,
+  lies( mir)? vor was( noch)? fehlt, was noch, sonst noch was, (ist|war) das alles
 moving_items: >-
   (verschiebe?|schiebe?) (?P<items>.+?)( (von|vom) (der |meiner |unserer )?(?P<from>LIST))? (auf|in|zur) (die |den |meine |unsere )?(?P<to>LIST)( rüber)?
 got_all_but: >-
   (ich |wir )?(habe?n? )?alles( (von|auf) der (?P<from>LIST))? (bekommen|gekauft|gekriegt|abhaken) (außer|bis auf) (?P<items>.+),
   (ich |wir )?habe?n? alles (außer|bis auf) (?P<items>.+?)( bekommen| gekauft| gekriegt)?
+settled: >-
+  drin, drauf, fertig, kocht, kochen, ofen, topf
+noting: >-
+  schreibe?, notiere?, aufschreiben
+in_the_basket: >-
+  (?P<items>.+?)( (ist|sind|liegt|liegen))?( schon| auch)? (erledigt|im (wagen|korb|LIST))
+not_got: >-
+  (?P<items>.+?) habe?n? (ich|wir) (noch )?(gar )?nicht (bekommen|gekauft|gekriegt)
+not_needed: >-
+  (?P<items>.+?) brauchen? (wir|ich) nicht( mehr)?, (mache?|nimm|tu) (?P<items>.+?)( wieder)? (runter|raus),
+  (nee|nein) (?P<items>.+?) nicht, (?P<items>.+?) (kann|können)( wieder)? (runter|raus|weg)
+needed_too: >-
+  (?P<items>.+?) (brauchen wir|brauche? ich|fehlt|fehlen)( auch| noch)+
+new_amount: >-
+  mache? (?P<new>NUMBER (UNIT |packungen |flaschen |dosen )?(?P<items>.+?)) (draus|daraus)
+on_there: >-
+  (steht|stehen|ist|sind) (?P<items>.+?)( schon| da| auch| noch)* drauf
+written_down: >-
+  habe?n? (ich|wir)( schon)? (?P<items>.+?)( schon)? (aufgeschrieben|notiert)

@@ -156,7 +156,8 @@ continuing:
 contractions: whats, whens, wheres, hows, thats, theres, todays, tomorrows, longs
 # No value begins or ends with these.
 clitics: s
-fillers: already, yet, still, anymore, too, added, removed
+fillers: >-
+  already, yet, still, anymore, too, added, removed, thanks, cheers
 # A question begins so.
 asking: >-
   ^(is|are|has)(?! (it|there) (possible|a way|any way|ok)| you), ^(do|have|am) (i|we), ^(when|where)(?! you)
@@ -275,7 +276,8 @@ that_day: (on )?that (day|morning|afternoon|evening|night)
 there: (over |out |down )?there(?! s)
 placing: in, to, from
 not_reminding: (dont|not|no need to|never) remind
-forbidding: dont (put|add)
+forbidding: >-
+  dont (put|add), (?<=\w )(finished|ate|drank|used) (the|all|up|my|our)
 # Only a statement has these, and no item or name.
 commenting: >-
   already, apparently, anyway, anyways, yet, anymore, any more, after all, finally, luckily, sadly,
@@ -284,13 +286,13 @@ commenting: >-
 # A statement without a subject begins so.
 statement_openers: >-
   turns out, looks like, seems like, no (need|point|rush|worries), what an? \w+$, already \w+,
-  (dont|do not) need (it|that|them), (found|got|bought) (some|one|it|them|loads|plenty)
+  (dont|do not) need (it|that|them), (found|got|bought) (some|one|it|them|loads|plenty), they (had|have) none
 # They open a turn, and say nothing.
 interjections: >-
   never ?mind, hang on, hold on(?! to), (no )?wait( a (sec|moment))?, ok, okay, oh( no| dear| god| yeah)?, ah,
-  ugh, argh, oops, right, alright, well, actually, sorry, hey, hi, yeah, yes, thanks, great, good, by the way,
-  one more thing, last thing, before i forget, while i remember, while youre at it, while you re at it,
-  you know what, tell you what, do me a favou?r( and)?, be a (dear|love|star)( and)?, on second thoughts?
+  ugh, argh, oops, right, alright, well, actually, sorry, hey, hi, yeah, yes, thanks, by the way, one more thing,
+  last thing, before i forget, while i remember, while youre at it, while you re at it, you know what,
+  tell you what, do me a favou?r( and)?, be a (dear|love|star)( and)?, on second thoughts?
 # Words that begin so and have no verb belong to the request: "for the eggs, set a timer".
 qualifying: >-
   for, in, on, at, to, from, with, without, by, of, until, till, after, before, during, about, like, as, per,
@@ -353,9 +355,29 @@ what_is_left: >-
 # After a list was spoken of.
 reading_back: >-
   read (it|that|them) (back|out)( to (me|us))?( again)?, read (me|us) (it|that)( back)?,
-  (what s|what is|what have (i|we) got) on (it|there)( now| so far)?, what have (i|we) got so far
+  (what s|what is|what have (i|we) got) on (it|there)( now| so far)?, what have (i|we) got so far, what else,
+  what s (left|next), anything else, is that (it|all|everything)
 # These forms match a whole sentence. `from` and `to` are lists.
 moving_items: >-
   (move|shift|transfer) (?P<items>.+?)( (from|off) (the |my |our )?(?P<from>LIST))?( over| across)? (to|onto) (the |my |our )?(?P<to>LIST)( instead)?
 got_all_but: >-
   ((i|we|ive|weve) )?(have )?(got|bought|tick off|cross off) (everything|it all|the lot|everything else)( (on|from) (the |my |our )?(?P<from>LIST))? (except( for)?|but|apart from|bar|other than) (?P<items>.+)
+# After a statement that ends so, "timer" begins the request.
+settled: >-
+  in, on, done, ready, boiling, oven, now
+noting: >-
+  add, jot, write
+in_the_basket: >-
+  (?P<items>.+?)( (is|are|s))? (done|sorted|bought|in the (basket|trolley|cart|bag))( now| too)?
+not_got: >-
+  ((i|we) )?(didnt|couldnt|havent|never) (actually )?(get|got|buy|bought) (?P<items>.+?)( after all| in the end| yet)?
+not_needed: >-
+  (?P<items>.+?) can (go|come off), no need for (?P<items>.+?)( after all| any more| anymore)?
+needed_too: >-
+  (\w+ ){1,2}(finished|ate|drank|used)( up)?( all)?( the last of)? (?P<items>.+?)( again)?( so)? (we|i) need (some )?more
+new_amount: >-
+  make (it|that) (?P<new>NUMBER (\w+ of |UNIT )?(?P<items>.+))
+on_there: >-
+  (is there|are there|is|are|have (i|we) got|did (i|we) put) (any )?(?P<items>.+?) (already )?on (there|it)( already| yet)?
+written_down: >-
+  (did|have) (i|we) (already )?(put|write|written|jot) (down )?(?P<items>.+?) down( already| yet)?

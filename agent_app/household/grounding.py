@@ -130,7 +130,7 @@ def with_its_verb(sentence: Sentence, before: Before) -> Sentence | None:
 
 
 def _mentions(reminder: Reminder, word: str) -> bool:
-    """In German, "Klavier" is also in "Klavierstunde", and "Zahnarzttermin" has "Zahnarzt"."""
+    """A German compound is also named by a part, and a word by a compound that it begins."""
     if has_words(reminder.text, [word], reminder.language):
         return True
     pairs = (sorted((word, own), key=len) for own in plain_words(reminder.text))

@@ -15,6 +15,7 @@ from agent_app.household.reading import Reading, Waiting, call_of
 from agent_app.household.request import Request
 from agent_app.household.sentence import TIMES, Mark, Pieces, plain_words, spelt
 from agent_app.household.vocabulary import has, is_a, pattern
+from agent_app.reminders.changes import LONGEST_TIMER
 from agent_app.reminders.names import named
 from fleet.base.messages import fold
 from fleet.base.times.periods import read_period
@@ -47,6 +48,9 @@ def _is_a_dish(request: Request) -> bool:
     inside, frame = request.inside, request.frame
     if not any(piece.word == Mark.LENGTH for piece in frame) or has(spelt(frame), "exceptions"):
         return False
+    lengths = (read(request.sentence.said([p])) for p in frame if p.word == Mark.LENGTH)
+    if any(said and (not said.length or said.length > LONGEST_TIMER) for said in lengths):
+        return False  # "the course lasts 6 weeks"
     if not inside:
         return not all(p.word in Mark or is_a(p.word, "harmless", "time_leads") for p in frame)
     is_plain = not has(spelt(inside), "harmless", "orders", "abstract", "amending", *WEIGHTY)
@@ -241,7 +245,7 @@ def _loosely_named(request: Request) -> str | None:
     idle = ("determiners", "stand_ins", "clitics", "once_more")
     meant = called([p for p in request.inside if not is_a(p.word, *idle)], request.situation)
     request.is_grounded = meant is not None
-    return meant and f"#{meant.id}"
+    return f"#{meant.id}" if meant else None
 
 
 def cancel(request: Request) -> Reading | None:
@@ -346,6 +350,10 @@ def _changed(request: Request, tool: str, **arguments: object) -> Reading | None
 
 def _if_plain(request: Request, reading: Reading) -> Reading:
     """Refuse "all alarms except the first", unless those words are a reminder's text."""
+    frame = spelt(request.frame)
+    if has(frame, "countermanding") and has(frame, "dropping", "moving", "discarding"):
+        words = [piece.word for piece in request.sentence.pieces]
+        return request.refuse(reading, positions(words, "countermanding"))
     is_qualified = has(spelt(request.inside), *WEIGHTY, "further")
     if is_qualified and not _exists(request, request.value):
         return request.refuse(reading, request.span)

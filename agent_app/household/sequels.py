@@ -10,8 +10,8 @@ from agent_app.household.frames import positions
 from agent_app.household.grounding import called, last_days, last_reminder
 from agent_app.household.question_calls import amount_of, place_in
 from agent_app.household.reading import Situation, call_of
-from agent_app.household.sentence import Mark, Pieces, Sentence, spelt
-from agent_app.household.vocabulary import has
+from agent_app.household.sentence import Mark, Pieces, Sentence, plain_words, spelt
+from agent_app.household.vocabulary import has, pattern
 from agent_app.intents.results import Match
 from agent_app.tools.dates import is_day
 from fleet.base.messages import translate
@@ -45,7 +45,11 @@ def _same_question(sentence: Sentence, situation: Situation) -> Match | None:
     if before.tool == "current_time" and zones_named(said) and rest != sentence.pieces:
         return call_of(before.tool, language, place=said, at=last.get("at"))
     if before.tool == "agenda" and not last.get("about"):
-        is_next = has(sentence.masked, "next_day") and not _besides(sentence, "next_day")
+        words = " ".join(plain_words(sentence.source))
+        is_next = (
+            has(words, "next_day")
+            and not pattern("next_day", "following_up").sub("", words).strip()
+        )
         if is_next and (period := read_period(last.get("day", "today"), situation.now)):
             day = (period.end - timedelta(seconds=1)).date() + timedelta(days=1)
             return call_of("agenda", language, day=day.isoformat())

@@ -10,7 +10,6 @@ from fleet.base.times.finding import Found, find
 
 _PUNCTUATION = " ,;:.!?–—"
 _CLOSING = re.compile(rf"(?i)[\s,]+{word_pattern('reminder-closing-words')}$")
-_INFLECTED = re.compile(r"d(?:ie|as)|[a-zäöüß]*(?:e[mnr]?|ein|ich)")
 _SEAM = " | "
 _QUOTED = re.compile(r'["“„]([^"“”„]*)["”“]')
 
@@ -80,8 +79,13 @@ def _as_text(words: str) -> str:
     return quoted[1] if (quoted := _QUOTED.fullmatch(text)) else text
 
 
+def _is_inflected(word: str) -> bool:
+    """Whether a word may be an article or an adjective."""
+    return word.islower() and word.endswith((*listed("reminder-case-endings"),))
+
+
 def _without_opening(words: list[str]) -> list[str]:
     """German keeps its "an" before an article, whose case depends on it."""
     rest = [*dropwhile(lambda w: is_listed(w, "opening") and not is_listed(w, "kept"), words)]
-    is_idle = rest[1:] and is_listed(rest[0], "governing") and not _INFLECTED.fullmatch(rest[1])
+    is_idle = rest[1:] and is_listed(rest[0], "governing") and not _is_inflected(rest[1])
     return rest[1:] if is_idle else rest

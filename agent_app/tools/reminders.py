@@ -23,6 +23,7 @@ from agent_app.reminders.reminder import Kind, Reminder, placed
 from agent_app.reminders.request import Request, split, timer_name
 from fleet.base.messages import localized, word_list
 from fleet.base.times.finding import time_words
+from fleet.base.times.periods import read_period
 from fleet.base.times.placing import TimeMissing
 from fleet.base.times.reading import read
 from standalone.base.errors import InvalidRequest
@@ -73,6 +74,9 @@ class ReminderTools(ToolSet):
         own, answers, day = await self._own(caller), self._answers(caller), given.get("day")
         named = names.named(given.get("which", ""), own, answers.now)
         found = [each for each in named if not day or names.rings_at(each, day, answers.now)]
+        # A series' line names its next ring, which may not be on that day.
+        if day and any(e.rule for e in found) and (period := read_period(day, answers.now)):
+            return _listing(answers.plan(occurrences(found, period, answers.now), period), found)
         return _listing(answers.lines(found) or answers.none_of(own), found)
 
     @tool(takes({"day": _WHEN, "about": _WHICH}))
@@ -120,6 +124,9 @@ class ReminderTools(ToolSet):
         for at in {*changed.moved_to} - {*old.reminder.moved_to}:
             local = placed(at, answers.now).astimezone(answers.now.tzinfo)
             result.data["reminder"]["moved"] = f"{local:%F at %H:%M}"
+            if local != changed.due_at:
+                once = answers.about("reminder-moved-once", changed, [local])
+                result = ToolResult(ok=True, text=f"{result.text}\n{once}", data=result.data)
         return result
 
     @tool(takes({"which": _WHICH}))

@@ -10,8 +10,14 @@ skipping: >-
   nicht(?= (ge)?weck| (dran )?erinnern), keinen?(?= wecker| erinnerung), ohne(?= wecker), (?<=DAY )nicht(?= ge)
 excluding: außer, ausgenommen, bis auf
 excepting: außer
-denying: nicht, nie
+denying: nicht
+countermanding: nicht(?! mehr)
 limiting: nur
+delaying: nach hinten, später, (?<=um )LENGTH(?= verschieben|$)
+lengths: eine[n]? (tag|woche)
+including: auch
+exchanging: stattdessen
+ambiguous_dropping: vergiss, entfernen?, streich\w*
 ending: bis
 one_time: >-
   (nur )?(dieses|das|dies) (eine|einmal)( mal)?, (nur )?(diesmal|dieses(?! \w)), nur einmal, ausnahmsweise, einmalig,
@@ -23,8 +29,8 @@ once_more: nochmal
 destinations: auf
 glue: >-
   der, die, das, den, dem, mein\w*, unser\w*, es, ihn, sie, mich, uns, ich, wir, du, kannst, könntest, auf, am, um,
-  an, ans, für, mit, vom, zum, beim, und, ach, achso, so, also, dann, ja, aber, auch, danke, lass, lassen, brauche?,
-  brauchen, musst, brauchst, zu, wurde, stattdessen, natürlich, halt, moment, nee, noch, wegen
+  an, ans, für, mit, vom, zum, beim, und, ach, achso, so, also, dann, ja, aber, danke, lass, lassen, brauche?,
+  brauchen, musst, brauchst, zu, wurde, natürlich, halt, moment, nee, noch, wegen
 settled: schon, erledigt, bereits, angerufen
 
 following_up: und, also, dann, was ist mit, wie (ist es|sieht es aus|siehts aus)( mit)?, am, im, in, für, dem, der

@@ -4,7 +4,7 @@
 ## Changing a reminder
 moving: >-
   move, moved, push, pushed, shift, reschedule, rescheduled, postpone, postponed, switch, change, changed, bump,
-  (is|s) now, now(?= (on |at )?(DAY|TIME))
+  (is|s) now, (is|s)(?= (on |at |the )*(DAY|TIME) now$), now(?= (on |at )?(DAY|TIME))
 dropping: >-
   drop, cancel, delete, scrap, remove, ditch, bin(?= the), get rid of, lose(?= the), kill, can go, forget( about)?
 skipping: >-
@@ -12,8 +12,18 @@ skipping: >-
   no(?= (alarm|reminder))
 excluding: except( for)?, apart from, other than, excluding
 excepting: except
-denying: not, never
+denying: not
+# Beside a verb of change, even far behind it, they forbid the change.
+countermanding: not yet
 limiting: only
+delaying: back, later, more, delay
+lengths: LENGTH, an? (day|week|fortnight), one (day|week)
+stopping: stop, end
+beyond: after
+including: too, as well, also
+exchanging: instead
+# With these, a reminder's words may mean a memory, an item or a program.
+ambiguous_dropping: forget, remove, kill
 ending: until, till
 one_time: >-
   (only |for )?(this|that|the) (once|one time|time)( only)?, (only |for )?(that|the) (one )?(day|week|morning)( only)?,
@@ -28,7 +38,8 @@ destinations: to, until, till, for
 glue: >-
   the, my, our, s, it, that, this, me, us, i, we, you, can, could, would, will, lets, let, to, on, at, for, about,
   of, up, over, and, so, oh, ah, ok, okay, actually, sorry, wait, hang on, then, thanks, thank you, has, been, got,
-  instead, either, though, but, make, an?, hm+, right, yeah, obviously, of course
+  either, though, but, make, an?, hm+, right, yeah, obviously,
+  now$, by, need to (do|give|take), of course
 # A remark with one of these only says why.
 settled: already, sorted, done, spoke, called, rang, phoned, paid, went, came
 

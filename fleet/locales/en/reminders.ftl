@@ -23,6 +23,7 @@ reminder-changed = Changed: { $line }
 reminder-cancelled = Cancelled: { $what }.
 reminder-dismissed = Dismissed: { $what }.
 reminder-stays = It still rings { $when }.
+reminder-moved-once = Once, it rings { $rings }.
 reminder-skipped = Skipped: { $what }, { $rings }.
 timer-paused = Paused: { $what }, { $left } left.
 timer-resumed = Resumed: { $line }
@@ -105,6 +106,7 @@ reminder-opening-words = to, that, about, of, for
 reminder-kept-words = { "" }
 # These stay only before an article or an adjective.
 reminder-governing-words = { "" }
+reminder-case-endings = { "" }
 reminder-closing-words = instead, please, thanks, thank you
 # It ends the time, even one that cannot be read.
 reminder-joining-words = to, that

@@ -55,6 +55,13 @@ am dienstag bitte nicht wecken, nur dieses eine mal => skip_reminder #1 dienstag
 cancel the alarm just this once => skip_reminder #1
 skip the 6:30 alarm on the 21st just that day => skip_reminder #1 21st
 den wecker nur bis zum 15. => change_reminder #1 bis zum 15.
+push the boiler one back a day => change_reminder #3 a day True
+verschieb klavier um eine woche => change_reminder #2 eine woche True
+the plumber's on saturday now => change_reminder #3 saturday
+on tuesday wake me at 8 instead => change_reminder #1 2027-01-12 2027-01-12T08:00:00+00:00
+no school on the 15th so skip the alarm just that day => skip_reminder #1 on the 15th
+stop the glass reminder after the 28th => change_reminder #4 until 28th
+i never wake up on mondays => -
 wann ist lena zuletzt geimpft worden => -
 welche timer laufen grad => list_reminders timer
 anything on tuesday after 4 => ?
@@ -67,6 +74,8 @@ if it's 9am in Tokyo what time is it here => current_time 9am Tokyo time""",
         """\
 ach so außer mittwochs => change_reminder #1 ausser mittwochs
 not on fridays either => change_reminder #1 except on fridays
+freitags auch nicht => change_reminder #1 ausser freitags
+saturdays too => change_reminder #1 every monday, tuesday, wednesday, thursday, friday, saturday
 ich bin echt kein morgenmensch => -""",
     ),
     (
@@ -78,6 +87,7 @@ and the one after that => agenda 2027-01-27 #4""",
     (
         after("agenda", day="monday"),
         """\
+und am tag danach => agenda 2027-01-12
 and tuesday? => agenda tuesday
 what about the day after => agenda 2027-01-12""",
     ),
@@ -113,6 +123,19 @@ def shown(said: str, before: Before) -> str:
 def test_a_turn_is_read_against_what_exists(before: Before, table: str) -> None:
     expected = dict(line.split(" => ") for line in table.splitlines())
     assert expected == {said: shown(said, before) for said in expected}
+
+
+@pytest.mark.parametrize(
+    "said",
+    [
+        "lösch die klavierstunde nicht",
+        "die klavierstunde bitte nicht löschen",
+        "lösch den wecker am montag nicht",
+        "verschieb die klavierstunde nicht auf freitag",
+    ],
+)
+def test_a_late_negation_forbids_the_change(said: str) -> None:
+    assert shown(said, after("set_reminder", number=2)) in {"-", "?"}
 
 
 def test_an_alarm_is_called_one() -> None:

@@ -13,7 +13,7 @@ from agent_app.household.sentence import Mark, Piece, Pieces, Sentence, plain_wo
 from agent_app.household.vocabulary import has, is_a, pattern
 from agent_app.reminders.names import has_words
 from agent_app.reminders.reminder import Reminder
-from fleet.base.messages import fold, translate
+from fleet.base.messages import fold, translate, word_list
 
 _LONGEST, _LONGEST_ELLIPSIS, _LONGEST_ANSWER = 12, 6, 1000
 _SHORTEST_PART = 4
@@ -134,7 +134,7 @@ def _mentions(reminder: Reminder, word: str) -> bool:
     if has_words(reminder.text, [word], reminder.language):
         return True
     pairs = (sorted((word, own), key=len) for own in plain_words(reminder.text))
-    return reminder.language == "de" and any(
+    return bool(word_list("reminder-compounding", reminder.language)) and any(
         part[_SHORTEST_PART:]
         and whole[len(part) + _SHORTEST_PART - 1 :]
         and (whole.startswith(part) or (part == word and whole.endswith(part)))

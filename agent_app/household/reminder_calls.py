@@ -350,10 +350,10 @@ def _changed(request: Request, tool: str, **arguments: object) -> Reading | None
 
 def _if_plain(request: Request, reading: Reading) -> Reading:
     """Refuse "all alarms except the first", unless those words are a reminder's text."""
-    frame = spelt(request.frame)
+    sentence = request.sentence
+    frame = fold(" ".join(sentence.said([piece]) for piece in request.frame))
     if has(frame, "countermanding") and has(frame, "dropping", "moving", "discarding"):
-        words = [piece.word for piece in request.sentence.pieces]
-        return request.refuse(reading, positions(words, "countermanding"))
+        return request.refuse(reading, range(len(sentence.pieces)))
     is_qualified = has(spelt(request.inside), *WEIGHTY, "further")
     if is_qualified and not _exists(request, request.value):
         return request.refuse(reading, request.span)

@@ -21,7 +21,7 @@ from agent_app.household.vocabulary import expressions, has, is_a, pattern
 from agent_app.intents.results import Match, edited
 from agent_app.reminders.names import rings_at
 from agent_app.reminders.reminder import Reminder
-from fleet.base.messages import fold
+from fleet.base.messages import fold, translate
 from fleet.base.times.clocks import Hours
 from fleet.base.times.placing import read_time
 from fleet.base.times.reading import read
@@ -99,7 +99,7 @@ class _Change:
         self.times = [time for time in self.times if time != self.clock]
         self.days = self.sentence.said(self.times)
         if re.fullmatch(r"\d\d?\.", self.days):  # a day of the month needs its preposition
-            self.days = f"am {self.days}"
+            self.days = translate("reminder-on-the", self.sentence.language, day=self.days)
         for act in ("excluding", "denying"):  # "except Fridays" is one time
             if hit := pattern(act).match(fold(self.days)):
                 self.days = self.days.split(maxsplit=len(hit[0].split()))[-1]

@@ -57,6 +57,7 @@ reminder-late = { $said } This is late: it was due { $when }.
 timer-when = For how long? No timer runs yet.
 reminder-when = When should I remind you? Nothing is set yet.
 reminder-period-unread = I cannot fit { $words } into a day or a time, so I would answer another question. Which day or period do you mean?
+reminder-on-the = on the { $day }
 reminder-time-in = { $time } { $place } time
 reminder-which = Several fit, so I changed nothing yet. Which one do you mean?
 reminder-which-ring = { $what } rings { $rings }. Which of these times do you mean?
@@ -106,6 +107,8 @@ reminder-opening-words = to, that, about, of, for
 reminder-kept-words = { "" }
 # These stay only before an article or an adjective.
 reminder-governing-words = { "" }
+# Not empty if the language writes compounds as one word.
+reminder-compounding = { "" }
 reminder-case-endings = { "" }
 reminder-closing-words = instead, please, thanks, thank you
 # It ends the time, even one that cannot be read.

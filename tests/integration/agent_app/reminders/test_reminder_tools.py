@@ -267,7 +267,7 @@ def test_the_agenda_lists_every_occurrence(owner: Owner) -> None:
     wednesday = "For Wednesday, 6 January 2027:\n- 08:00 and 20:00: take vitamins\n- 16:00: piano"
     assert wednesday == owner.calls("agenda", day="on Wednesday")
     assert 7 == owner.calls("agenda", day="this week").count("vitamins")
-    assert 2 == owner.calls("list_reminders", day="on Wednesday").count("\n- ") + 1
+    assert wednesday == owner.calls("list_reminders", day="on Wednesday")
     assert "3 March 2027 at 09:00" in owner.calls("agenda", about="grandma's birthday")
     assert owner.calls("agenda", about="Jo's birthday").startswith("No reminder says exactly")
     assert owner.calls("agenda", about="the wedding").startswith("I don't know")

@@ -79,11 +79,11 @@ leaning:
 
 # Remarks that want only a friendly word.
 musing:
-  - ^(maybe|perhaps) (we|i|one)|one day|some ?day|used to|when i was|i wish|if only|story of my life|typical|(im|i am) (\w+ )?not a \w+ person|id forget|never learns?
-  - ^vielleicht (\w+ )(wir|ich)|irgendwann|frueher (hat|hab|war)\w*|als kind|wenn ich nur|typisch|mal (gucken|sehen|schauen)|ich bin (\w+ )?keine? \w+|waere? (\w+ )?schoen
+  - ^(maybe|perhaps) (we|i|one)|one day|some ?day|used to|when i was|i wish|if only|story of my life|typical|(im|i am) (\w+ )?not a \w+ person|id forget|never learns?|never stops?|^hopefully|^i hope|^honestly|^no wonder|^i (really )?should|time flies|snowing|raining|^(im|i am) (\w+ )?(hungry|starving|stuffed|cold)
+  - ^vielleicht (\w+ )(wir|ich)|irgendwann|frueher (hat|hab|war)\w*|als kind|wenn ich nur|typisch|^hoffentlich|^kein wunder|schneit|regnet|ich hab (\w+ )?hunger|mal (gucken|sehen|schauen)|ich bin (\w+ )?keine? \w+|waere? (\w+ )?schoen
 glad:
-  - (ha){1,4}h?|hehe|lol|yay|wow|excited|exciting|cant wait|looking forward|giggl\w+|hilarious|funny|cute|proud|delicious|amazing|brilliant|gorgeous|lovely|thrilled|so (good|nice|happy)|loved|smells
-  - hihi|juhu|freue?n?|freut|aufgeregt|lustig|witzig|suess|stolz|lecker|herrlich|toll|wunderbar|so schoen|riecht|endlich
+  - (ha){1,4}h?|hehe|lol|yay|wow|excited|exciting|cant wait|looking forward|giggl\w+|hilarious|funny|cute|proud|delicious|amazing|brilliant|gorgeous|lovely|thrilled|so (good|nice|happy)|loved|smells|nice one|laughing|adorable|fantastic|beautiful|great (day|time|fun)|so much fun|bless
+  - hihi|juhu|freue?n?|freut|aufgeregt|lustig|witzig|suess|stolz|lecker|herrlich|toll|wunderbar|so schoen|riecht|endlich|gelacht|lachen|spass|gemuetlich|niedlich|klasse$
 weary:
-  - ugh+|argh+|sigh|phew|ridiculous|annoying|awful|terrible|nightmare|exhaust\w+|knackered|shattered|tired|fed up|freezing|miserable|chaos|(what a|long) (day|week|mess)|driving me|hate|dreading
-  - boah?|puh|uff|^(oh )?mann?|^oh ?je|nerv(t|en|ig)|furchtbar|schrecklich|aetzend|\w*muede|anstrengend|keine lust|kein(en)? bock|\w*wetter|was fuer ein tag|fix und fertig|wahnsinnig
+  - ugh+|argh+|sigh|phew|ridiculous|annoying|awful|terrible|nightmare|exhaust\w+|knackered|shattered|tired|fed up|freezing|miserable|chaos|(what a|long) (day|week|mess)|driving me|hate|dreading|the worst|horrible|boring|takes forever|taking (ages|forever)|squabbling|fighting again|is killing me|a (\w+ )?mess|hopeless|useless at
+  - boah?|puh|uff|^(oh )?mann?|^oh ?je|nerv(t|en|ig)|furchtbar|schrecklich|aetzend|\w*muede|anstrengend|keine lust|kein(en)? bock|\w*wetter|was fuer ein tag|fix und fertig|schon wieder|langer tag|stress\w*|bloed\w*|mist|ewig|saukalt|eiskalt|geschafft fuer heute|wahnsinnig

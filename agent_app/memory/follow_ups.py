@@ -106,7 +106,7 @@ def superseded(fact: str, said: str) -> str | None:
 
     "Leo's feet have grown, he's a size 31 now"; "the key isn't with Ann any more, Jo has it".
     """
-    first, *others = clauses = _clauses(said)
+    first, *others = clauses = _clauses(_BY_THE_WAY.sub("", said))
     known = names_in([fact, first])
     named = (word for word in re.findall(r"\w+", first) if fold(word) in known)
     person = subject_in(first) or next(named, "")

@@ -122,6 +122,7 @@ languages:
       - ^<aux> <someone>
       - ^(?!why|how (do|can|should|could|to))<wh>( \w+){0,3} (?!should|could|would)<aux> <someone>
       - ^why <aux> PERSON
+      - ^what did the (vet|doctor|dentist|teacher|school|plumber|garage|coach|THING) (say|want)|^where does (?!santa)<stranger> (live|work)( again| now)?$
       - ^when (was|did) \w+ last (\w+ ){0,3}(vaccinated|wormed|fed|jabs?|vet|dentist|doctor)
     general:
       - ^(why|how come|what if|what happens|what would)
@@ -212,6 +213,7 @@ languages:
       - ^(?!warum|wieso|weshalb)(\w+ )?<wh>( \w+){0,2} (?!soll)<aux> (<filler> )*<someone>
       - ^(warum|wieso|weshalb) \w+ PERSON
       - ^wann \w+ \w+ (<filler> )*(zuletzt|das letzte mal) (\w+ )?(geimpft|entwurmt|gefuettert|beim)
+      - ^was hat <the> (THING|\w*(arzt|aerztin|lehrer|lehrerin)) .*gesagt$|^wo (wohnt|arbeitet) (<filler> )*(?!man)\w+( <filler>)*$
       - ^was war (das|es) (<filler> )+(was|wo|wie|wer)
     general:
       - ^(warum|wieso|weshalb|was waere|was passiert)

@@ -233,11 +233,17 @@ async def _amendment(memory: Memory, said: str, *told: Fact) -> tuple[str, Fact]
             return new, fact
     text = correction_in(said) or said
     near = await memory.search(text, limit=_LOOKED_AT, kinds=["fact"])
-    named = [(updated(m.text, said), m) for m in near if has_same_subject(text, m.text)]
+    named = [(updated(m.text, said), m) for m in near if _is_about(text, m.text)]
     found = [(new, fact) for new, fact in named if new]
     found = found or [(text, fact) for fact in near if rivals(text, fact.text)]
     found = found or [(new, fact) for fact in near if (new := superseded(fact.text, said))]
     return found[0] if len(found) == 1 else None
+
+
+def _is_about(text: str, fact: str) -> bool:
+    """Whether a text begins with a fact's subject, or with a name in it."""
+    first = text.partition(" ")[0]
+    return has_same_subject(text, fact) or (first.istitle() and Question(first).names(fact))
 
 
 def _source(caller: Caller) -> str:

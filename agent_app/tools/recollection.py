@@ -188,7 +188,8 @@ def _about_the_shown(
     if not follow_ups.tells_a_change(text):
         is_answer = last.found_no_answer and follow_ups.is_bare_answer(text)
         return Answer(text, _REMEMBER, is_call=True) if is_answer else None
-    if any(follow_ups.updated(each.text, text) for each in shown):
+    changes = (follow_ups.updated, follow_ups.superseded)
+    if any(change(each.text, text) for each in shown for change in changes):
         return Answer(text, _AMEND, is_call=True)
     refusal = Answer(translate("memory-not-amended", language), _AMEND)
     return refusal if follow_ups.leans_back(text) else None

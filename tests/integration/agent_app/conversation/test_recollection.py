@@ -215,6 +215,17 @@ SKIS = "die Skier stehen beim Sporthaus Lang, Box 4"
             ["buying boots for leo, what size is he", "he's grown, its 31 now"],
             ["Leo's shoe size is 31"],
         ),
+        (
+            [SIZE],
+            ["what is Leo's shoe size", "Leo's feet have grown, he's a size 31 now"],
+            ["Leo's shoe size is 31"],
+        ),
+        ([SIZE], ["Leo hat jetzt übrigens Größe 32"], ["Leo's shoe size is 32"]),
+        (
+            ["Aunt Carys comes on Friday"],
+            ["actually Carys comes on Sunday"],
+            ["Aunt Carys comes on Sunday"],
+        ),
         ([SIZE], ["Leo is 10 now"], [SIZE]),
         ([SIZE], ["Leo's shoe size is 32 now"], ["Leo's shoe size is 32"]),
         ([SIZE], ["what is Leo's shoe size", "Mia has grown, it's 35 now"], [SIZE]),

@@ -118,5 +118,4 @@ def _config(app: Any, settings: Settings) -> uvicorn.Config:
         ws_ping_interval=_SOCKET_PING_SECONDS,
         ws_ping_timeout=_SOCKET_PING_SECONDS,
         timeout_graceful_shutdown=_GRACE_SECONDS,
-        timeout_keep_alive=30,
     )

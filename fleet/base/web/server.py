@@ -9,11 +9,19 @@ import uvicorn
 
 from fleet.base.processes.async_tasks import wait_at_most
 
+# A request fails on a connection that the server is just closing, so the client must be the one
+# that ends an idle connection: httpx does after 5 s, and Prefect's client after 25 s.
+_KEEP_ALIVE_SECONDS = 30
+
 
 class Server(uvicorn.Server):
     """Setting `should_exit` wakes it, from any thread or a signal handler."""
 
     _wake: Callable[[], object] | None = None
+
+    def __init__(self, config: uvicorn.Config) -> None:
+        config.timeout_keep_alive = max(config.timeout_keep_alive, _KEEP_ALIVE_SECONDS)
+        super().__init__(config)
 
     def __setattr__(self, name: str, value: object) -> None:
         super().__setattr__(name, value)

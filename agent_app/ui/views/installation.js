@@ -87,5 +87,7 @@ export function Installation({ machine, record }) {
     ),
     log && disclosure(t("installer-log"), h(LogViewer, { lines: linesOf(log) })),
     disclosure(t("findings"), h(Findings, { id: record.id }), status && toneOf(status) === "bad"),
+    // A machine that has been ready has this button beside its hardware.
+    !record.ready_at && record.state !== "retired" && div("row end", action("remove_machine", { machine })),
   ];
 }

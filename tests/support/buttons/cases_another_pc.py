@@ -79,11 +79,11 @@ def its_line_enrols_a_pc(owner: Owner) -> None:
 
 @case("set_timezone", "update_machine", "flow_provision_machine", uses=[PC])
 def upkeep(owner: Owner) -> None:
-    offer_package(owner.laptop, PC, "ledger")
-    owner.laptop.shell("apt-get install ledger=1", PC)
-    offer_package(owner.laptop, PC, "ledger", version=2)
+    offer_package(owner.laptop, PC, "own-tool")
+    owner.laptop.shell("apt-get install own-tool=1", PC)
+    offer_package(owner.laptop, PC, "own-tool", version=2)
     owner.operate("update_machine", VIEW)
-    version = "dpkg-query --show --showformat '${Version}' ledger"
+    version = "dpkg-query --show --showformat '${Version}' own-tool"
     owner.verify("update_machine", lambda: owner.sh(PC, version) == "2")
 
     owner.operate("set_timezone", VIEW, zone="tokyo")
@@ -149,7 +149,7 @@ def a_room(owner: Owner) -> None:
         press(main, "Add a room")
         owner.fill(room="Küche", machine=PC)
     owner.verify("add_room", records)
-    expect(main).to_contain_text("Listening")
+    expect(main).to_contain_text("Listens for the wake word")
 
     owner.laptop.shell(": >/run/speaker", PC)
     with owner.pressing("test_room"):
@@ -219,7 +219,7 @@ def a_retired_name_has_no_token(owner: Owner) -> None:
         return owner.sh(owner.laptop.server, shlex.join(["python3", "-c", _CALL_HOME, api, token]))
 
     assert "422" == answer()
-    owner.visit("machines/spare/hardware")
+    owner.visit("machines/spare")
     with owner.pressing("remove_machine"):
         press(owner.page.locator("main"), "Retire machine")
     owner.verify("remove_machine", lambda: answer() == "401")

@@ -169,12 +169,12 @@ def commands_and_schedules(owner: Owner) -> None:
 def groups(owner: Owner) -> None:
     name = owner.laptop.server
 
-    def members() -> str:
-        """As Ansible sees them."""
-        return owner.laptop.muster("ansible", "attic", "--list-hosts")
+    def inventory() -> str:
+        
+        return owner.laptop.muster("ansible", "inventory", "--graph")
 
     owner.operate("add_to_group", f"machines/{name}", group="attic")
-    owner.verify("add_to_group", lambda: name in members())
+    owner.verify("add_to_group", lambda: "@attic" in inventory())
     with owner.pressing("remove_from_group"):
         press(owner.page, "Remove from the group attic")
-    owner.verify("remove_from_group", lambda: name not in members())
+    owner.verify("remove_from_group", lambda: "@attic" not in inventory())

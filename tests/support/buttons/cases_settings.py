@@ -6,6 +6,7 @@ from playwright.sync_api import expect
 
 from tests.support.buttons.cases import case
 from tests.support.buttons.owner import Owner
+from tests.support.health import URL_SECRET
 from tests.support.mission_control import press, row
 from tests.support.waiting import wait_for
 
@@ -46,7 +47,7 @@ def an_alert_reaches_a_new_target(owner: Owner) -> None:
         owner.visit("settings/notifications")
         with owner.pressing("change_settings"):
             press(page, "Add a target")
-            owner.fill(value=f"json://127.0.0.1:{_PORT}/")
+            owner.fill(value=f"json://127.0.0.1:{_PORT}/{URL_SECRET}")
         press(page, "Send a test")
         expect(page.locator("main .badge")).to_have_text("Delivered")
         owner.verify("change_settings", received)
@@ -79,11 +80,13 @@ def an_alert_reaches_a_new_target(owner: Owner) -> None:
         expect(page.locator("main")).to_contain_text("Nobody is notified")
     finally:
         owner.host(f"kill {receiver}")
+    logs = b"".join(each.read_bytes() for each in (owner.laptop.home / "logs").glob("*.log"))
+    assert URL_SECRET.encode() not in logs
 
 
 @case("create_key", "allow_outside", "deny_outside", "revoke_key")
 def a_key(owner: Owner) -> None:
-    page, name = owner.page, "Anna's tablet"
+    page, name = owner.page, "anna's tablet"
     owner.visit("settings/keys")
     with owner.pressing("create_key", path="api/keys"):
         press(page, "New key")

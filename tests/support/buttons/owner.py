@@ -20,7 +20,7 @@ from tests.support.waiting import wait_for
 if TYPE_CHECKING:
     from tests.support.bare_debian import Laptop
 
-CLICK_SECONDS, RUN_SECONDS = 180, 900
+CLICK_SECONDS, RUN_SECONDS = 120, 900
 _RUN = re.compile(r"/([\da-f-]{36})$")
 _ENDED = {"COMPLETED", "FAILED", "CRASHED", "CANCELLED"}
 # Every browser shows every open approval, and a card covers the buttons beneath it.

@@ -127,6 +127,7 @@ def test_new_pcs_are_selected_inspected_and_configured_again(page: Page, site: S
     expect(page.get_by_role("group", name="spare-2").get_by_role("checkbox")).to_be_checked()
     visit(page, "machines/spare-1")
     assert {"machine": "spare-1"} == sent_by(page, "inspect_machine", "Inspect")
+    assert {"machine": "spare-1"} == sent_by(page, "remove_machine", "Retire machine")
     for name, tool, button in (
         ("unseen", "inspect_machine", "Inspect"),
         ("setup-failed", "provision", "Configure"),

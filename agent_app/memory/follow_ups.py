@@ -30,16 +30,16 @@ _TRAILING = _compiled(rf",? {_CHANGED.pattern}(?=[.!]*$)")
 _PRONOUN = _compiled(rf"{any_of('memory-words-it-is', 'memory-words-third-person')} ")
 _HE_IS = _compiled(rf"{any_of('memory-words-he-is')} (?:\w+ )?\d")
 _NO_LONGER = _compiled(
-    r"\b(?:(?:is|does|do|are)n'?t|not)\b(.*) any ?more\b|\bno longer\b|\bnicht mehr\b"
+    rf"{any_of('memory-words-denying')}(.*) {any_of('memory-words-any-more')}"
+    rf"|{any_of('memory-words-no-longer')}"
 )
 _AROUND_VALUE = _compiled(
-    rf"\b(?:hat|trägt|braucht) (?=jetzt|nun|inzwischen)|{_CHANGED.pattern}"
-    rf"|{any_of('memory-words-he-is', 'memory-words-third-person', 'memory-words-articles')}"
-    r"|\b(?:is|ist|an|in|takes|wears|needs)\b"
+    any_of(
+        *("memory-words-having", "memory-words-changed", "memory-words-he-is"),
+        *("memory-words-third-person", "memory-words-articles", "memory-words-copulas"),
+    )
 )
-_BY_THE_WAY = _compiled(
-    r",? ?\b(?:by the way|btw|fyi|just so you know|übrigens|nur zur info)\b[,:]?"
-)
+_BY_THE_WAY = _compiled(rf",? ?{any_of('memory-words-by-the-way')}[,:]?")
 _NUMBER = re.compile(r"\b\d+\b")
 _LIMITING = _compiled(any_of("memory-words-limiting"))
 _MAY_FORGET = _compiled(
@@ -176,7 +176,8 @@ def _amended(fact: str, said: str) -> str | None:
     is_of_the_owner = _HE_IS.search(said.replace("’", "'")) and re.search(r"\w['’]s ", fact)
     owner = re.match(r"(\w+)['’]s ", fact)
     is_his_age = owner and re.search(
-        rf"(?i)\b{owner[1]}(?: is| ist|['’]s) (?:now |jetzt )?\d", said
+        rf"(?i)\b{owner[1]}(?: {any_of('memory-words-copulas')}|['’]s) (?:{_CHANGED.pattern} )?\d",
+        said,
     )
     if is_his_age or (is_of_the_owner and not _names(said, fact)):
         return None

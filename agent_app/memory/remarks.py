@@ -14,7 +14,7 @@ from agent_app.memory.relevance import Question
 from agent_app.memory.wording import statements_in
 from agent_app.records import Caller
 from agent_app.storage.store import Store
-from fleet.base.messages import translations
+from fleet.base.messages import translations, word_list
 
 # A longer message is probably pasted, and so holds another person's words.
 _LONGEST = 500
@@ -51,7 +51,9 @@ _SAID = """
     ), '') NOT IN ('remember', 'amend_memory', 'forget'))
     ORDER BY id DESC LIMIT :limit
 """
-_JOINTS = json.dumps([" so ", " and ", " because ", " cos ", " also ", " und ", " denn "])
+_JOINTS = json.dumps(
+    [f" {word} " for key in ("joints", "causes") for word in word_list(f"memory-words-{key}")]
+)
 _BLANKING = (
     "UPDATE messages SET text = replace(text, :text, :erased),"
     " meta = replace(meta, :ascii, :erased)"

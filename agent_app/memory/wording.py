@@ -15,13 +15,13 @@ from typing import Any, NamedTuple
 import yaml
 
 from agent_app.memory.glossary import glossary, parts_of
-from fleet.base.messages import fold
+from fleet.base.messages import fold, word_pattern
 
 _WORD = re.compile(r"[^\W_]+(?:['’](?!s\b)[^\W_]+)?")
 _SENTENCE_END = re.compile(r"(?<=[.!?])\s+(?=\w)(?<!\d\. )(?<!\b[DM]r\. )(?<!\bMrs\. )|\n+")
 _CLAUSE_END = re.compile(r"[,;:] | [–—-] ")
-_JOINT = re.compile(rf"{_CLAUSE_END.pattern}| (?=(?:so|and|also|und) )")
-_REASON = re.compile(rf"{_CLAUSE_END.pattern}| (?:because|cos|denn) ")
+_JOINT = re.compile(rf"{_CLAUSE_END.pattern}| (?={word_pattern('memory-words-joints')} )")
+_REASON = re.compile(rf"{_CLAUSE_END.pattern}| {word_pattern('memory-words-causes')} ")
 _NAMED = re.compile(r"(?<!\?P)<(\w+)>")
 _PERSON, _THING, _DETAIL, _PROPER = "PERSON", "THING", "DETAIL", "PROPER"
 _HOUSEHOLD_GROUPS = ("people", "house", "things", "travel", "papers", "events")

@@ -46,6 +46,13 @@ memory-words-softening = please, pls
 memory-words-that = that
 memory-words-no-fact = to, me, when, what, how, where, who, i need, we need
 memory-words-adding = also, and, oh and, oh also, plus, one more thing, another thing
+memory-words-joints = so, and
+memory-words-causes = because, cos
+memory-words-denying = not, isn't, isnt, aren't, arent, doesn't, doesnt, don't, dont
+memory-words-any-more = any more, anymore
+memory-words-no-longer = no longer
+memory-words-having = an, in, takes, wears, needs
+memory-words-by-the-way = by the way, btw, fyi, just so you know
 memory-words-reasons = so, because, since, as, then
 # After a request to forget, these begin no reason.
 memory-words-limiting = but, not, except, only, just, and, or, unless, if, when, after, keep

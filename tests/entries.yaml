@@ -86,6 +86,13 @@ entries:
   e2e/backups/test_volumes.py:
     shard: backups
     covers: [volumes, backups, fleet/cluster/jobs/, tasks/cluster/, flows/deploy_job.py, fencing]
+  e2e/buttons/test_2_buttons.py:
+    shard: buttons
+    alone: true
+    estimate: 40
+    covers: [applications, backups, cluster, operations, page, replacement, volumes, clients/conda_forge.py,
+             clients/host_programs.py, runtime/packages.py, docs/examples/guestbook/, docs/examples/lab-registry.yaml,
+             tests/support/buttons/]
   e2e/clients/test_home_assistant.py:
     shard: clients
     covers: [agent-protocols, voice]

@@ -42,6 +42,7 @@ from runtime.lab_access import VERSIONS
 from runtime.up.laboratory import cluster_programs
 from standalone.base.product import PRODUCT
 from tests.support.browser import HEADLESS_SHELL, browser_page
+from tests.support.control_node import Node
 from tests.support.laboratory import require_laboratory
 from tests.support.updates import git, publish_checkout
 from tests.support.waiting import wait_for
@@ -236,6 +237,7 @@ def _set_up(settings: Settings) -> Laptop:
     publish_checkout(source)
     shutil.copytree(source, laptop.root / "root/muster")
     laptop.shell(_PREPARE)
+    Node(settings, laptop.machine, source.parent).allow_sandbox()
     lacking = "python3.14 restic gpg git docker nomad consul mmdebstrap bwrap"
     assert "" == laptop.shell(f"for each in {lacking}; do command -v $each || true; done")
     laptop.start()

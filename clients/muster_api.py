@@ -49,7 +49,8 @@ _TIMEOUT_SECONDS = 15.0
 _STICK_SECONDS = 900.0
 # The API gives restic a minute.
 _RESTIC_SECONDS = 70.0
-# The guard may wait for machines that do not answer.
+# The guard may wait for machines that do not answer, and the first check of a notification URL
+# loads all of Apprise. The API goes on with a change after its caller has given up.
 _CHANGE_SECONDS = 120.0
 # A machine has two minutes for its part.
 _BUNDLE_SECONDS = 180.0
@@ -447,7 +448,9 @@ class MusterApi(Async):
         return await self.run_steps(self.ask(into, "GET", path, params=params))
 
     async def _post[T](self, into: TypeAdapter[T], path: str, body: Any = None) -> T:
-        return await self.run_steps(self.ask(into, "POST", path, json=body))
+        return await self.run_steps(
+            self.ask(into, "POST", path, json=body, timeout=_CHANGE_SECONDS)
+        )
 
     async def _missing(self, path: str) -> str | None:
         try:

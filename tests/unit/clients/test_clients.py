@@ -109,3 +109,18 @@ def test_the_api_is_asked_with_the_key_of_the_moment(settings: Settings) -> None
 
     asyncio.run(go())
     assert ["Bearer one", "Bearer two"] == keys
+
+
+def test_a_slow_computer_has_time_to_check_a_setting(settings: Settings) -> None:
+    def answer(request: httpx.Request) -> httpx.Response:
+        assert request.extensions["timeout"]["read"] >= 60
+        return httpx.Response(200, json={})
+
+    async def go() -> None:
+        api = MusterApi(settings)
+        await api.close()
+        api.http = httpx.AsyncClient(transport=httpx.MockTransport(answer), base_url="http://api")
+        await api.propose_settings([])
+        await api.close()
+
+    asyncio.run(go())

@@ -52,7 +52,9 @@ class RoomService:
         """Follow the stored rooms until none is to listen. Raises DamagedFile."""
         published = None
         try:
-            while await self._follow(rooms.in_effect(self._settings)):
+            # A room that is only being tested keeps the service, which takes seconds to start.
+            while not all(room.muted for room in rooms.read(self._settings).values()):
+                await self._follow(rooms.in_effect(self._settings))
                 if published != self._states:
                     states = dict(self._states)
                     try:
@@ -64,8 +66,8 @@ class RoomService:
         finally:
             await cancel_all(*self._served.values())
 
-    async def _follow(self, stored: dict[str, Room]) -> bool:
-        """Restart the rooms that have changed; return whether any is served."""
+    async def _follow(self, stored: dict[str, Room]) -> None:
+        """Restart the rooms that have changed."""
         changed = [room for room in self._served if stored.get(room.name) != room]
         await cancel_all(*map(self._served.pop, changed))
         self._states = {name: state for name, state in self._states.items() if name in stored}
@@ -75,7 +77,6 @@ class RoomService:
             elif room not in self._served:
                 self._report(room, "starting")
                 self._served[room] = asyncio.create_task(self._serve(room))
-        return bool(self._served)
 
     def _report(self, room: Room, state: State, reason: str = "") -> None:
         before = self._states.get(room.name)

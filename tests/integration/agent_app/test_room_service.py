@@ -179,6 +179,16 @@ async def test_a_recorder_that_hangs_is_ended(kitchen, monkeypatch) -> None:
 
 
 @in_loop
+async def test_the_service_outlasts_a_test_of_its_only_room(kitchen) -> None:
+    kitchen.store()
+    async with kitchen.served():
+        await kitchen.reaches("listening")
+        with exclusively(rooms.trial_lock(kitchen.settings, "kitchen"), what="", timeout=5):
+            await kitchen.reaches("muted")
+        await kitchen.reaches("listening")
+
+
+@in_loop
 async def test_the_child_runs_only_for_a_room_and_ends_with_the_agent(kitchen, monkeypatch) -> None:
     settings = kitchen.settings
     for name, value in settings.to_environment().items():

@@ -20,11 +20,16 @@ export async function act(tool, values) {
 export const action = (tool, values, kind, text = label("action", tool)) =>
   isOperator() && button(text, () => act(tool, values), kind);
 
-/** A button that first asks for the tool's arguments.
- * @param {ToolName} tool @param {() => Children} form @param {(fields: Record<string, string>) => object} values @param {string} [kind] */
+/** A button that first asks for the tool's arguments. If `values` gives null, there is nothing to do.
+ * @param {ToolName} tool @param {() => Children} form @param {(fields: Record<string, string>) => object | null} values @param {string} [kind] */
 export function formAction(tool, form, values, kind) {
   const title = label("action", tool);
-  const open = () => dialog.set({ title, body: form(), onSubmit: fields => act(tool, values(fields)) });
+  /** @param {Record<string, string>} fields */
+  function onSubmit(fields) {
+    const given = values(fields);
+    return given && act(tool, given);
+  }
+  const open = () => dialog.set({ title, body: form(), onSubmit });
   return isOperator() && button(title, open, kind);
 }
 

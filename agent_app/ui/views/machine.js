@@ -182,6 +182,10 @@ export function Machine({ path: [reference, tab], query }) {
   useEffect(() => {
     if (record && record.name !== reference) location.replace(href(["machines", record.name, tab ?? ""], query));
   }, [record?.name]);
+  const isRetired = Boolean(record && resource.isGone);
+  useEffect(() => {
+    if (isRetired) location.replace(href(["machines"]));
+  }, [isRetired]);
   if (record && record.id !== id) setId(record.id);
   if (record?.id !== id) return [heading(reference, null), loaded(resource, () => null)];
   const { name, state, health, hardware } = record;

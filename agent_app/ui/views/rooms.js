@@ -37,6 +37,7 @@ const switches = room => [
 function changes(room, fields) {
   const changed = SWITCHES.filter(name => !!fields[name] !== room[name]);
   const quiet = fields.quiet.replaceAll(" ", "");
+  if (!changed.length && quiet === quietHours(room)) return null;
   return {
     room: room.name,
     ...Object.fromEntries(changed.map(name => [name, fields[name] ? "on" : "off"])),

@@ -14,7 +14,7 @@ from fleet.health.conditions import conditions
 from fleet.machines.registry import events, machines
 from fleet.models.local_expert import ModelOffer
 from tests.support.browser import take_screenshot
-from tests.support.mission_control import needs_you, post, press, row, sign_in, visit
+from tests.support.mission_control import approve, needs_you, post, press, row, sign_in, visit
 from tests.support.page_site import (
     NEW_PC,
     WAIT_MS,
@@ -114,6 +114,15 @@ def test_a_machine_is_configured_and_retired(page: Page) -> None:
     assert {"machine": "attic-3"} == sent_by(page, "remove_machine", "Retire machine")
 
 
+def test_a_retired_machines_view_gives_way_to_the_list(page: Page, site: Site) -> None:
+    with site.registry.write() as session:
+        machines.add(session, "mistyped", now=datetime.now(UTC))
+    visit(page, "machines/mistyped")
+    press(page, "Retire machine")
+    approve(page, "mistyped")
+    expect(page.locator("h1")).to_contain_text("Machines")
+
+
 def test_new_pcs_are_selected_inspected_and_configured_again(page: Page, site: Site) -> None:
     with site.registry.write() as session:
         for name in "spare-1", "spare-2":
@@ -127,7 +136,6 @@ def test_new_pcs_are_selected_inspected_and_configured_again(page: Page, site: S
     expect(page.get_by_role("group", name="spare-2").get_by_role("checkbox")).to_be_checked()
     visit(page, "machines/spare-1")
     assert {"machine": "spare-1"} == sent_by(page, "inspect_machine", "Inspect")
-    assert {"machine": "spare-1"} == sent_by(page, "remove_machine", "Retire machine")
     for name, tool, button in (
         ("unseen", "inspect_machine", "Inspect"),
         ("setup-failed", "provision", "Configure"),

@@ -48,6 +48,9 @@ def test_a_room_is_added_muted_changed_and_removed(site: Site, open_page: Callab
     assert rooms.read(site.settings)["kitchen"].muted
 
     press(kitchen, "Change")
+    press(dialog, "Continue")  # without a change
+    expect(dialog).to_have_count(0)
+    press(kitchen, "Change")
     dialog.get_by_label("May approve changes").check()
     take_screenshot(page, "rooms-change")
     deny_after("Anybody who can be heard there may approve")

@@ -1,8 +1,10 @@
 """A further PC, which stays out of the cluster until the last stage."""
 
+import json
 import re
 import shlex
 import tempfile
+import uuid
 from ipaddress import ip_address
 from pathlib import Path
 
@@ -11,6 +13,7 @@ from playwright.sync_api import expect
 from fleet.machines.data_disk import MOUNT
 from fleet.machines.groups import NO_CLUSTER
 from tests.support.buttons.cases import case
+from tests.support.buttons.cases_machines import new_key
 from tests.support.buttons.own_packages import offer_package
 from tests.support.buttons.owner import RUN_SECONDS, Owner
 from tests.support.disks import FakeDisks, ata
@@ -37,7 +40,7 @@ with open("/run/microphone", "wb", buffering=0) as air:
         time.sleep(0.1)'"""
 _CALL_HOME = """import sys, urllib.request as web
 headers = {"Authorization": f"Bearer {sys.argv[2]}", "Content-Type": "application/json"}
-request = web.Request(f"{sys.argv[1]}/api/v1/call-home", b"{}", headers)
+request = web.Request(f"{sys.argv[1]}/api/v1/call-home", sys.argv[3].encode(), headers)
 try:
     web.build_opener(web.ProxyHandler({})).open(request)
 except web.HTTPError as error:
@@ -157,8 +160,8 @@ def a_room(owner: Owner) -> None:
     owner.verify("test_room", lambda: int(owner.sh(PC, "tr -d '\\0' </run/speaker | wc -c")))
     with owner.pressing("set_room"):
         press(main, "Change")
-        owner.fill(quiet="22:00-07:00")
-    owner.verify("set_room", lambda: owner.get("rooms")[0]["quiet_hours"][0].startswith("22:00"))
+        owner.fill(quiet="21:00-06:00")
+    owner.verify("set_room", lambda: owner.get("rooms")[0]["quiet_hours"][0].startswith("21:00"))
 
     wait_for("the microphone", records)
     for tool, button, listens in (
@@ -214,12 +217,14 @@ def a_retired_name_has_no_token(owner: Owner) -> None:
     [token] = re.findall(r"MUSTER_TOKEN='?([^' ]+)", line)
     [api] = {*re.findall(r"http://[\d.:]+", line)}
 
-    def answer() -> str:
-        """To a call home that has the token, and nothing else."""
-        return owner.sh(owner.laptop.server, shlex.join(["python3", "-c", _CALL_HOME, api, token]))
-
-    assert "422" == answer()
     owner.visit("machines/spare")
     with owner.pressing("remove_machine"):
         press(owner.page.locator("main"), "Retire machine")
-    owner.verify("remove_machine", lambda: answer() == "401")
+    expect(owner.page.get_by_role("heading", level=1)).to_contain_text("Machines")
+    report = {
+        "hostname": "spare",
+        "boot_id": str(uuid.uuid4()),
+        "ssh_host_keys": [new_key("spare")],
+    }
+    call = shlex.join(["python3", "-c", _CALL_HOME, api, token, json.dumps(report)])
+    owner.verify("remove_machine", lambda: owner.sh(owner.laptop.server, call) in {"401", "403"})

@@ -1,5 +1,7 @@
 """Packages, services, users and runs, on the cluster's server."""
 
+import uuid
+
 from cryptography.hazmat.primitives import serialization
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 from playwright.sync_api import expect
@@ -127,7 +129,8 @@ def a_service_that_does_not_stay_up(owner: Owner) -> None:
 @case("add_ssh_key", "remove_ssh_key", "add_user", "remove_user_key", "remove_user", uses=SERVER)
 def users_and_keys(owner: Owner) -> None:
     name = owner.laptop.server
-    view, mine, hers = f"machines/{name}", new_key("me@desk"), new_key("Anna's laptop")
+    laptop = f"Anna's laptop {uuid.uuid4().hex[:4]}"
+    view, mine, hers = f"machines/{name}", new_key("me@desk"), new_key(laptop)
 
     def keys(home: str) -> str:
         return owner.sh(name, f"cat {home}/.ssh/authorized_keys")
@@ -140,7 +143,7 @@ def users_and_keys(owner: Owner) -> None:
 
     owner.visit(f"{view}/users")
     with owner.pressing("remove_user_key"):
-        press(row(owner.page, "Anna's laptop"), "Remove")
+        press(row(owner.page, laptop), "Remove")
     owner.verify("remove_user_key", lambda: hers not in keys("/home/anna"))
     owner.operate("remove_ssh_key", view, key=mine)
     owner.verify("remove_ssh_key", lambda: mine not in keys("/root"))
@@ -155,7 +158,7 @@ def commands_and_schedules(owner: Owner) -> None:
     owner.operate("ssh", view, command='touch "/srv/from the page"')
     owner.verify("ssh", lambda: owner.sh(name, "ls '/srv/from the page'"))
 
-    for file, when in ("cancelled", "in 50 seconds"), ("due", "in 60 seconds"):
+    for file, when in ("cancelled", "in 90 seconds"), ("due", "in 91 seconds"):
         owner.operate("ssh", view, ends=None, command=f"touch /srv/{file}", when=when)
         if file == "cancelled":
             owner.visit("activity/schedules")
@@ -170,7 +173,7 @@ def groups(owner: Owner) -> None:
     name = owner.laptop.server
 
     def inventory() -> str:
-        
+
         return owner.laptop.muster("ansible", "inventory", "--graph")
 
     owner.operate("add_to_group", f"machines/{name}", group="attic")

@@ -76,11 +76,12 @@ class Owner:
     ) -> Done:
         """Start an operation from the menu of a machine's or a job's view."""
         [title] = [each["title"] for each in self.get("operations") if each["tool"] == tool]
+        named = re.compile(f"^{re.escape(title)}( job)?$")
         self.visit(view)
         with self.pressing(tool, ends=ends) as done:
             press(self.page.locator("main"), "More…")
-            press(self.page.get_by_role("dialog"), title)
-            expect(self.page.locator("#dialog-title")).to_have_text(title)
+            self.page.get_by_role("dialog").get_by_role("button", name=named).click()
+            expect(self.page.locator("#dialog-title")).to_have_text(named)
             self.fill(**fields)
         return done
 

@@ -12,33 +12,10 @@ from tests.support.buttons import offered
 from tests.support.buttons.cases import ALONE, Case, all_cases
 from tests.support.buttons.lanes import next_case, side_by_side
 
-PENDING = {
-    "flow_deploy_expert",
-    "delete_file",
-    "rename_file",
-    "update_job",
-    "publish_job",
-    "remove_job",
-    "flow_stop_expert",
-    "start_job",
-    "flow_roll_back_expert",
-    "flow_restart_job",
-    "add_volume",
-    "backup_volume_as_is",
-    "restore_volume",
-    "move_volume",
-    "flow_setup_backup",
-    "flow_backup_home",
-    "flow_check_backup",
-    "download_recovery_kit",
-    "flow_drain_machine",
-    "replace_machine",
-}
-
 
 def test_every_offered_operation_has_a_case_or_a_reason() -> None:
     with_case = {tool for each in all_cases() for tool in each.tools}
-    assert set() == offered.offered() - with_case - offered.ELSEWHERE.keys() - PENDING
+    assert set() == offered.offered() - with_case - offered.ELSEWHERE.keys()
     assert set() == (with_case | offered.ELSEWHERE.keys()) - offered.offered()
     assert set() == with_case & offered.ELSEWHERE.keys()
     assert len(all_cases()) == len({each.name for each in all_cases()})

@@ -1,4 +1,4 @@
-"""A further PC, which stays out of the cluster until the last stage."""
+"""A further PC, which stays out of the cluster."""
 
 import json
 import re
@@ -23,14 +23,15 @@ from tests.support.waiting import wait_for
 
 PC = "lab-9"
 VIEW = f"machines/{PC}"
-# A microphone that hisses at a card's pace, and a speaker that is a file.
+# A microphone that hisses at a card's pace, and a speaker that writes all but silence to a file.
 _FAKE_CARD = """cat >/etc/asound.conf <<'END'
 pcm.!default {
     type asym
     capture.pcm { type file; slave.pcm null; file "/dev/null"; infile "/run/microphone" }
-    playback.pcm { type file; slave.pcm null; file "/run/speaker" }
+    playback.pcm { type file; slave.pcm null; file "|sh /etc/speaker" }
 }
 END
+echo 'tr -cd "[:print:]" >>/run/speaker' >/etc/speaker
 mkfifo -m 666 /run/microphone; install -m 666 /dev/null /run/speaker
 systemd-run --unit=hiss --property=Restart=always --property=StartLimitIntervalSec=0 python3 -c '
 import os, time
@@ -157,7 +158,7 @@ def a_room(owner: Owner) -> None:
     owner.laptop.shell(": >/run/speaker", PC)
     with owner.pressing("test_room"):
         press(main, "Test the sound")
-    owner.verify("test_room", lambda: int(owner.sh(PC, "tr -d '\\0' </run/speaker | wc -c")))
+    owner.verify("test_room", lambda: owner.sh(PC, "find /run/speaker -size +1"))
     with owner.pressing("set_room"):
         press(main, "Change")
         owner.fill(quiet="21:00-06:00")

@@ -2,11 +2,11 @@
 
 from playwright.sync_api import expect
 
-from fleet.machines.groups import NO_CLUSTER
 from tests.support.buttons.cases import ALONE, case
-from tests.support.buttons.cases_another_pc import PC, started_at
+from tests.support.buttons.cases_another_pc import started_at
 from tests.support.buttons.owner import RUN_SECONDS, Owner
-from tests.support.mission_control import needs_you, press, row
+from tests.support.mission_control import press, row
+from tests.support.waiting import wait_for
 
 _JOB = """job "{name}" {{
   {kind}
@@ -26,6 +26,13 @@ _JOB = """job "{name}" {{
 }}"""
 _SERVICE = 'update {\n min_healthy_time = "1s"\n }'
 _PARAMETERIZED = 'type = "batch"\n parameterized {\n meta_required = ["seconds"]\n }'
+# Nomad's server waits for the vote of a second one, which does not exist.
+_ABSENT_VOTER = """systemctl stop nomad; cd /var/lib/nomad/server
+cat >raft/peers.json <<END
+[{{"id": "$(cat node-id)", "address": "{address}:4647"}},
+ {{"id": "$(cat /proc/sys/kernel/random/uuid)", "address": "{address}:4747"}}]
+END
+systemctl start --no-block nomad"""
 
 
 def deploy(owner: Owner, name: str, kind: str, script: str) -> None:
@@ -44,6 +51,15 @@ def count(owner: Owner, command: str) -> int:
     """How many processes of the cluster's machines run this command."""
     members = owner.laptop.server, *owner.laptop.clients
     return sum(int(owner.sh(each, f"pgrep --count --full --exact '{command}'")) for each in members)
+
+
+def follow_advice(owner: Owner, tool: str, title: str) -> None:
+    """Wait until "Needs you" has this button, and press it."""
+    owner.visit("")
+    button = owner.page.locator("#todo").get_by_role("button", name=title).first
+    button.wait_for(timeout=RUN_SECONDS * 1000)
+    with owner.pressing(tool):
+        button.click()
 
 
 @case("flow_scale_expert", "flow_dispatch_job", uses=["plain jobs"])
@@ -92,36 +108,29 @@ def a_member_reboots(owner: Owner) -> None:
 def the_cluster_is_repaired(owner: Owner) -> None:
     name = owner.laptop.clients[-1]
     owner.laptop.shell("systemctl stop nomad", name)
-    owner.visit("")
-    stopped = needs_you(owner.page, name).filter(has_text="Check cluster")
-    stopped.wait_for()
-    with owner.pressing("flow_check_cluster"):
-        press(stopped, "Check cluster")
+    follow_advice(owner, "flow_check_cluster", "Check cluster")
     owner.verify(
         "flow_check_cluster", lambda: owner.sh(name, "systemctl is-active nomad") == "active"
     )
-    expect(stopped).to_have_count(0)
 
 
-@case("flow_recover_cluster", "flow_retire_machine", uses=ALONE, stage=9)
-def two_of_three_servers_are_lost(owner: Owner) -> None:
-    laptop, page = owner.laptop, owner.page
-    laptop.muster("machine", "label", PC, f"{NO_CLUSTER}-")
-    laptop.muster("cluster", "create", "--servers", "3", "--yes")
-    laptop.muster("lab", "stop", PC, *laptop.clients)
+@case("flow_recover_cluster", uses=ALONE, stage=9)
+def a_lost_quorum_is_recovered(owner: Owner) -> None:
+    name = owner.laptop.server
+    owner.laptop.shell(_ABSENT_VOTER.format(address=owner.get(f"machines/{name}")["address"]), name)
+    follow_advice(owner, "flow_recover_cluster", "Recover cluster")
+    elected = "journalctl --unit nomad --invocation 0 | grep 'cluster leadership acquired'"
+    owner.verify("flow_recover_cluster", lambda: owner.sh(name, elected))
+    wait_for("a healthy cluster", lambda: owner.get("cluster")["is_healthy"], 300)
 
-    def click(tool: str, title: str) -> None:
-        owner.visit("")
-        button = page.locator("#todo").get_by_role("button", name=title).first
-        button.wait_for(timeout=RUN_SECONDS * 1000)
-        with owner.pressing(tool):
-            button.click()
 
-    def members() -> set[str]:
-        return {each["name"] for each in owner.get("cluster")["members"]}
-
-    click("flow_recover_cluster", "Recover cluster")
-    owner.verify("flow_recover_cluster", lambda: owner.get("cluster")["leader"] == laptop.server)
-    before = members()
-    click("flow_retire_machine", "Retire machine")
-    owner.verify("flow_retire_machine", lambda: members() < before)
+@case("flow_retire_machine", uses=ALONE, stage=9)
+def a_dead_member_is_retired(owner: Owner) -> None:
+    name = owner.laptop.clients[-1]
+    owner.laptop.muster("lab", "stop", name)
+    follow_advice(owner, "replace_machine", "Replace dead machine")
+    follow_advice(owner, "flow_retire_machine", "Retire machine")
+    owner.verify(
+        "flow_retire_machine",
+        lambda: name not in [each["name"] for each in owner.get("cluster")["members"]],
+    )

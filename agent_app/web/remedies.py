@@ -105,11 +105,14 @@ def _buttons(
     new_address = call("new-address", "set_address", "address", machine=machine)
     replace = call("replace", "replace_machine", machine=machine)
     retire = call("retire", "flow_retire_machine", machine=machine)
+    is_replaceable = "muster machine replace" in condition.remedy
+    # A server without volumes can be replaced too; any other such machine is only retired.
+    if_dead = [replace] if is_replaceable else [retire, replace]
     counter = "prometheus-node-exporter-apt"
     # A key lists kinds, or a kind with its subject.
     table: dict[str, Sequence[RemedyCall | RemedyLink]] = {
-        "offline": [call("downtime", "plan_downtime", machine=machine), new_address, replace],
-        "machine_lost": [replace if "muster machine replace" in condition.remedy else retire],
+        "offline": [call("downtime", "plan_downtime", machine=machine), new_address, *if_dead],
+        "machine_lost": [replace if is_replaceable else retire],
         "ssh_login_failing": [new_address] if "muster machine address" in condition.remedy else [],
         "todo": [view("todo", "activity", "todo")],
         "failed": [tab("timeline"), configure],

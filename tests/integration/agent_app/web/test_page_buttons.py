@@ -272,6 +272,7 @@ def test_remedies_are_buttons_without_commands_or_raw_errors(open_page) -> None:
     assert start.arguments == sent_by(page, "start_service", "Start consul")
     assert {"machine": on, "disk": "S1"} == sent_by(page, "forget_disk", "Forget disk")
     assert {"machine": on} == sent_by(page, "replace_machine", "Replace dead machine")
+    assert {"machine": on} == sent_by(page, "flow_retire_machine", "Retire machine")
     press(page, "How to fix it")
     expect(page.get_by_role("dialog")).to_contain_text(f"muster machine token {on}")
     press(page.get_by_role("dialog"), "Close")

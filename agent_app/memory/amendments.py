@@ -69,6 +69,7 @@ _SWAPS = (
 _PREPOSITION, _ARTICLE = any_of("words-prepositions"), any_of("memory-words-articles")
 _LOCATED = any_of("words-located")
 _PLACE = _compiled(rf"(?P<lead>{_PREPOSITION} )(?P<value>[^\0,]+?)(?= \0|,| {_LOCATED}$|$)")
+_PHRASE = _compiled(any_of("words-prepositions", "memory-words-company"))
 _SAYS_MORE = _compiled(rf"[.;!?] |{any_of('words-conjunctions')}")
 _NO_VALUE = _compiled(any_of("memory-words-no-value", "words-negations", "memory-words-pronouns"))
 _FILLER = _compiled(rf"{_PRONOUN}|{_COPULA}|{_ARTICLE}|{any_of('memory-words-it-is', 'words-and')}")
@@ -173,7 +174,7 @@ def correction_in(text: str) -> str | None:
 
 def amended(fact: str, said: str) -> str | None:
     """The fact after a correction; None if `said` does not clearly change a part of it."""
-    if max(len(fact), len(said)) > _LONGEST:
+    if max(len(fact), len(said)) > _LONGEST or re.search(f"(?i){_FORGET}", said):
         return None
     fact, ending = _with_ending_apart(fact)
     text, new_ending = _with_ending_apart(correction_in(said) or said)
@@ -215,9 +216,15 @@ def _swapped(fact: str, old: str, new: str) -> str | None:
         return whole
     before, after = fact[: denied[0].start()], fact[denied[0].end() :]
     words = _LEADING_PRONOUN.sub("", _IT_IS.sub("", new)).split()
+    repeats_verb = bool(words) and fold(words[0]) in _words(before)
     while words[1:] and fold(words[0]) in _words(before):
         del words[0]
-    return f"{before}{' '.join(words)}{after}" if len(words) <= _MOST_NEW_WORDS else None
+    # "Not with Ann, she moved away" gives a reason, and nothing to put in Ann's place.
+    is_clause = _LEADING_PRONOUN.match(new) and not (_IT_IS.match(new) or repeats_verb)
+    is_alike = bool(_PHRASE.match(old)) == bool(_PHRASE.match(" ".join(words)))
+    if is_clause or not is_alike or len(words) > _MOST_NEW_WORDS:
+        return None
+    return f"{before}{' '.join(words)}{after}"
 
 
 def _with_values(fact: str, text: str) -> str | None:

@@ -76,9 +76,9 @@ def without_now(question: str) -> str:
 
 
 def tells_a_change(text: str) -> bool:
-    """Whether a statement says that something is different now."""
-    is_short = len(text) <= _LONGEST and "?" not in text
-    return is_short and bool(
+    """Whether a statement says that something is different now, and asks for no forgetting."""
+    is_telling_only = len(text) <= _LONGEST and "?" not in text and reason_to_forget(text) is None
+    return is_telling_only and bool(
         _CHANGED.search(text) or _NO_LONGER.search(text) or correction_in(text)
     )
 

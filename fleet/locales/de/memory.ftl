@@ -56,6 +56,7 @@ memory-words-after-subject = nochmal, eigentlich
 memory-words-answering = es ist, das ist, er heißt, sie heißt, sie lautet, er lautet
 memory-words-he-is = er ist, sie ist
 memory-copula = ist
+memory-words-company = mit, bei
 memory-words-forget = vergiss, vergiss bitte
 memory-words-everything = alles, das alles, dein gedächtnis
 memory-words-told = was du weißt, was du dir gemerkt hast, was ich gesagt habe, was ich dir gesagt habe, was ich dir erzählt habe

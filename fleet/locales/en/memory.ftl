@@ -64,6 +64,7 @@ memory-words-after-subject = called, again
 memory-words-answering = it's, its, it is, that's, that is, he's called, she's called, his name is, her name is
 memory-words-he-is = he is, he's, she is, she's, hes, shes
 memory-copula = is
+memory-words-company = with
 memory-words-forget = forget, forget about, erase
 memory-words-everything = everything, it all, all, all of it, all memories, all your memories, all facts, your memory
 memory-words-told = you know, you remember, that you know, i said, i've said, i told you, i've told you, i have told you, i ever told you

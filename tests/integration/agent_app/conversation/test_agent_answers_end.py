@@ -61,10 +61,10 @@ def test_thoughts_are_no_part_of_an_answer(tmp_path: Path, pieces: tuple[str, ..
     with ScriptedExpert(Script(say=pieces)) as expert:
 
         async def scene(stage: Stage) -> None:
-            text, signals = await stage.says("Which colour is the grass over there?")
+            text, signals = await stage.says("Why is grass green?")
             assert "Green." == text
             assert "A colour." == meta_of(signals)["thoughts"]
-            await stage.says("And which one has the sky over there?")
+            await stage.says("And why is the sky blue?")
 
         run_agent(agent_settings(tmp_path, f"general={expert.url}"), scene)
         assert "A colour" not in str(expert.requests[1]["messages"])

@@ -50,6 +50,19 @@ def test_a_correction_changes_its_part_and_keeps_the_rest(fact, said, expected) 
     assert expected == amended(fact, said)
 
 
+@pytest.mark.parametrize(
+    ("fact", "said"),
+    [
+        ("the key is with Ann", "not with Ann, she moved away"),
+        ("the key is with Ann", "it is not with Ann, never mind"),
+        ("Leo hates olives", "not olives, forget that"),
+        ("der Schlüssel bei Ann im Flur liegt", "er ist nicht mehr bei Ann, vergiss das bitte"),
+    ],
+)
+def test_a_reason_or_an_order_takes_no_values_place(fact, said) -> None:
+    assert amended(fact, said) is None
+
+
 @pytest.mark.parametrize("fact", [PLUMBER, KLEMPNER, LADDER, TEA, "lab-1 is in the cellar"])
 @pytest.mark.parametrize(
     "said",

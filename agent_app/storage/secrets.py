@@ -19,6 +19,7 @@ from fleet.applications import job_secrets, known_secrets
 from fleet.base import written
 from fleet.home.ansible_secrets import values_of
 from fleet.home.configuration import editable_store
+from fleet.home.connections import connections_file, read_connections
 from fleet.home.settings import Settings
 from standalone.base.errors import SetupFailed
 from standalone.base.redaction import MASK, Redactor
@@ -50,7 +51,8 @@ class AgentRedactor:
     def refresh(self) -> None:
         """Reload the secrets if any of their files has changed."""
         settings = self._settings
-        watched = (*_files(settings), editable_store.path_in(settings.home), servers_file(settings))
+        stores = (servers_file(settings), connections_file(settings))
+        watched = (*_files(settings), editable_store.path_in(settings.home), *stores)
         signature = (*map(_signature, watched), job_secrets.changed_at(settings.home))
         if signature == self._seen:
             return
@@ -105,6 +107,15 @@ def secrets_of(settings: Settings) -> Iterator[str]:
     with suppress(SetupFailed):  # the router reports it
         # A short key is a placeholder, such as "ollama".
         yield from (s.key for s in read_servers(settings) if len(s.key) >= _UNMISTAKABLE)
+    with suppress(SetupFailed):  # their readers report it
+        for each in read_connections(settings):
+            # Whoever has a calendar's address can read it, unless it needs a password.
+            secret = each.secret or (
+                each.url.partition("://")[2] if each.kind == "calendar" else ""
+            )
+            # Masking a plain word would garble every text that has it, and so give it away.
+            if len(secret) >= _UNMISTAKABLE and not known_secrets.WORD.fullmatch(secret):
+                yield secret
     for path in _files(settings):
         text = _read(path)
         if path == settings.secrets_file:

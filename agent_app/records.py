@@ -27,6 +27,15 @@ class Origin(StrEnum):
     MCP = "mcp"
 
 
+def personal_prefix(key_id: str) -> str:
+    """The prefix of a household key's conversations, which no other key reads."""
+    return f"person-{key_id}."
+
+
+def is_personal(conversation: str) -> bool:
+    return re.match(r"person-[0-9a-f]{12}\.", conversation) is not None
+
+
 def _default_role(fields: dict[str, Any]) -> KeyRole:
     return KeyRole.OPERATOR if is_operator(fields.get("requester", "")) else KeyRole.VIEWER
 
@@ -79,6 +88,16 @@ class Caller(Frozen):
     def room(self) -> str | None:
         """The room in which the request was spoken, if any."""
         return room_in(self.requester)
+
+    @property
+    def is_of_the_house(self) -> bool:
+        """Whether it may use what the household shares: an operator, a household key or a room."""
+        return self.role in {KeyRole.OPERATOR, KeyRole.HOUSEHOLD} or self.room is not None
+
+    @property
+    def is_owner(self) -> bool:
+        """Whether it may read what is private: an operator, but no room, where anybody listens."""
+        return self.role is KeyRole.OPERATOR and self.room is None
 
 
 class ToolResult(Frozen):

@@ -33,6 +33,7 @@ from agent_app.approvals.policy import (
 from agent_app.approvals.policy_file import PolicyFile
 from agent_app.approvals.previews import Previews
 from agent_app.approvals.queue import PREPARING, ApprovalQueue
+from agent_app.approvals.rights import may_call
 from agent_app.approvals.titles import titles_of
 from agent_app.approvals.tool import Arguments, Tool
 from agent_app.approvals.validation import shown, truncated, validate_arguments
@@ -59,29 +60,6 @@ MOST_OPEN = 50
 _KEPT_TAINTS = 1_000
 _LONGEST_ERROR = 4_000
 _MAY_HAVE_BEGUN = "It may have begun; look before you try again."
-# The risk `read` is not enough: it also covers SSH commands, the sandbox and the shared memory.
-VIEWER_TOOLS = frozenset(
-    {
-        *("machines", "machine", "timeline", "jobs", "todo", "awake", "package_installed"),
-        *("new_pc", "waiting_pcs", "inspection", "doctor", "query_fleet", "search_manual"),
-        *("cluster", "cluster_jobs", "cluster_logs", "cluster_capacity", "consul_health"),
-        *("experts", "language_models", "list_runs", "explain_run", "list_schedules"),
-        *("list_limits", "current_time", "convert_units", "count_days", "add_to_date"),
-        "list_rooms",
-        # A viewer's timers and reminders are that key's own.
-        *("set_timer", "set_reminder", "list_reminders", "change_reminder", "cancel_reminder"),
-        *("pause_timer", "resume_timer", "skip_reminder", "agenda"),
-        # Both reach only what the same key asked for.
-        *("undo_household", "confirm_deletion"),
-    }
-)
-# What a room may do besides, without an operator's role.
-ROOM_TOOLS = frozenset(
-    {
-        *("add_to_list", "read_list", "find_on_list", "tick_off", "untick", "remove_from_list"),
-        *("replace_on_list", "clear_list", "show_lists", "calculate", "tell_room", "vision"),
-    }
-)
 
 
 @dataclass(frozen=True)
@@ -150,7 +128,7 @@ class Gate:
     def tools_for(self, role: KeyRole) -> list[Tool]:
         """The tools that this role may call, by name. Safe from any thread."""
         tools = sorted(self.tools.copy().items())
-        return [tool for name, tool in tools if name in VIEWER_TOOLS or role is KeyRole.OPERATOR]
+        return [tool for name, tool in tools if may_call(role, name)]
 
     def tool(self, name: str) -> Tool:
         """Look up a tool by name. Raises UnknownTool, which lists the available tools."""
@@ -172,7 +150,7 @@ class Gate:
         caller = caller.model_copy(update={"approval": None, "tainted": self.is_tainted(caller)})
         try:
             tool = self.tool(name)
-            if name not in VIEWER_TOOLS and not (caller.room and name in ROOM_TOOLS):
+            if not may_call(caller.role, name, in_room=caller.room is not None):
                 _require_operator(caller)
             if name == "cluster_logs" and not self._reads_logs(caller):
                 raise localized(Forbidden, "room-talk-read-only") if caller.room else logs_denied()
@@ -421,6 +399,8 @@ def _need(tool: Tool, given: Arguments, risk: Risk, caller: Caller) -> Need:
 
 
 def _require_operator(caller: Caller) -> None:
+    if caller.role is KeyRole.HOUSEHOLD:
+        raise Forbidden(translate("people-not-the-fleet", caller.language))
     if caller.role is not KeyRole.OPERATOR and caller.room:
         raise Forbidden(translate("room-talk-read-only", caller.language))
     if caller.role is not KeyRole.OPERATOR:

@@ -29,6 +29,7 @@ _LONGEST_QUOTE = 3_000
 _FLEET_SECONDS = 2.0
 _UNIT = re.compile(r"([\w@-]{1,24})\.service")
 _UNANSWERED = "Muster's API has not answered, so do not say that all is well."
+_NO_FLEET = "This person lives in the house, and may neither see nor change its computers."
 
 Briefing = list[str]
 """Notes for one turn. They follow the fixed prompt, which the server has cached."""
@@ -42,8 +43,10 @@ class Briefer:
     site: Callable[[], Awaitable[Site]]
     redact: Callable[[str], str]
 
-    async def outline(self) -> Briefing:
+    async def outline(self, turn: Turn) -> Briefing:
         """The names and the faults, in few tokens and without text that machines wrote."""
+        if not turn.sees_fleet:
+            return [_NO_FLEET]
         site = await self.site()
         names = {"Machines": site.machines, "Groups": site.groups, "Applications": site.jobs}
         notes = [" ".join(f"{kind}: {_listed(some)}." for kind, some in names.items() if some)]
@@ -61,10 +64,10 @@ class Briefer:
         if expert is None or not expert.tools:
             return []
         site, now = await self.site(), datetime.now(self.router.settings.zone)
-        notes = [
-            f"Now: {now:%A, %Y-%m-%d %H:%M %Z}.",
-            f"Groups: {_listed(site.groups)}. Applications: {_listed(site.jobs)}.",
-        ]
+        notes = [f"Now: {now:%A, %Y-%m-%d %H:%M %Z}."]
+        if not turn.sees_fleet:
+            return [*notes, _NO_FLEET]
+        notes.append(f"Groups: {_listed(site.groups)}. Applications: {_listed(site.jobs)}.")
         try:
             async with asyncio.timeout(_FLEET_SECONDS):
                 notes.append(fleet_summary(await self.api.machines()))

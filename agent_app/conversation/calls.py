@@ -268,6 +268,8 @@ class Calls:
         sentence, named = self.sentence, match.arguments.get("machine")
         self.effects.made.append(Made(match, sentence.text, machine=named))
         language = sentence.sources.matcher.language(sentence.language)
+        if match.intent in {"help", "more"} and not self.turn.sees_fleet:
+            return self.turn.translate("people-help")
         if match.intent == "more":
             return language.help
         machine = named or sentence.thread.machine

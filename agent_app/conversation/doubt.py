@@ -104,6 +104,8 @@ async def _notes_on_machine(sentence: Sentence) -> Sequence[Recalled]:
 
 
 async def _conditions(sentence: Sentence) -> Sequence[Condition]:
+    if not sentence.turn.sees_fleet:
+        return ()
     with suppress(MusterError, TimeoutError):
         async with asyncio.timeout(_STATUS_SECONDS):
             return (await sentence.sources.status(sentence.language)).attention

@@ -7,6 +7,7 @@ from difflib import get_close_matches
 from functools import cached_property
 
 from agent_app.approvals.gate import Gate
+from agent_app.approvals.rights import may_call
 from agent_app.conversation.dialogue.choices import call_of, command_of, label_of, subjects_of
 from agent_app.conversation.dialogue.clauses import MOST_CLAUSES, Clauses
 from agent_app.conversation.dialogue.steps import joined, terms
@@ -215,6 +216,7 @@ class Guesser:
             if reading.topic and "target" not in call.arguments:
                 call = edited(call, target=joined([c.machine for c in self.fitting if c.machine]))
         is_allowed = self.turn.by_operator or not (intent.is_change or intent.name == "recall")
+        is_allowed &= self.turn.sees_fleet or not call.tool or may_call(self.turn.role, call.tool)
         is_allowed &= not has("<vague>", str(slots.get("package", slots.get("service"))))
         is_allowed &= slots.get("name") not in self.site.machines
         if intent.name == NONE or not (is_allowed and self.words.may_offer(reading)):

@@ -193,7 +193,7 @@ async def _named_things(sentence: Sentence) -> Sequence[str]:
 
     now, own = stores.reminders.now(), owner_of(turn.role, turn.requester)
     reminders = [each for each in await stores.reminders.listing(own) if is_named(each.text)]
-    lists = await stores.lists.all() if turn.by_operator or turn.is_by_ear else {}
+    lists = await stores.lists.all() if turn.caller.is_of_the_house else {}
     items = [
         turn.translate("memory-on-list", item=literal(i.text), list=literal(n.title(turn.language)))
         for n, listed in lists.items()

@@ -15,6 +15,7 @@ from agent_app.conversation.store_wishes import wish_in
 from agent_app.conversation.turns import Turn
 from agent_app.intents.normalize import phrase
 from agent_app.intents.results import Ambiguity, Match
+from agent_app.intents.selections import Site
 from agent_app.memory.amendments import (
     amended,
     correction_in,
@@ -35,6 +36,7 @@ async def parse(turn: Turn, thread: Thread, sources: Sources) -> Sentence:
     """Parse a turn, and set its language."""
     turn.language = sources.matcher.language_of(turn.text, thread.language)
     waiting, site = await asyncio.gather(_waiting(turn, sources), sources.site())
+    site = site if turn.sees_fleet else Site((), (), ())
     sentence = await _with_command(Sentence(turn, thread, site, waiting, sources))
     if sentence.command:
         # A sentence that fits only one language's templates decides the language.

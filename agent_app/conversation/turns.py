@@ -74,6 +74,11 @@ class Turn:
         return self.role is KeyRole.OPERATOR
 
     @property
+    def sees_fleet(self) -> bool:
+        """Whether the speaker may learn the names and the conditions of machines."""
+        return self.role is not KeyRole.HOUSEHOLD
+
+    @property
     def is_by_ear(self) -> bool:
         """Whether it was spoken in a room, where no screen shows the answer."""
         return room_in(self.requester) is not None

@@ -167,7 +167,7 @@ class Understanding:
     async def resumed(self, turn: Turn) -> Action | None:
         """The action lane for a turn that continues a task; None for a model without lanes."""
         has_lane = self.planner.can_talk(turn.reach) and self._router.agent_speed(turn.reach)
-        return Action(await self._briefer.outline()) if has_lane else None
+        return Action(await self._briefer.outline(turn)) if has_lane else None
 
     def _after_early_choices(self, sentence: Sentence) -> Sentence:
         """The choices that were shown while a model thought stay open if it was interrupted."""
@@ -314,7 +314,7 @@ class Understanding:
         meaning = await meaning_of(sentence)
         turn.doubted = meaning is not None and meaning.verdict in _DOUBTED
         briefer = self._briefer
-        return Action(await briefer.outline()) if case.now.talks else await briefer.brief(turn)
+        return Action(await briefer.outline(turn)) if case.now.talks else await briefer.brief(turn)
 
     async def _decline(self, case: _Case) -> str:
         """Without a model, only a memory answers talk."""

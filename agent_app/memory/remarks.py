@@ -12,7 +12,7 @@ from typing import NamedTuple
 from agent_app.markdown_text import literal
 from agent_app.memory.relevance import Question
 from agent_app.memory.wording import statements_in
-from agent_app.records import Caller
+from agent_app.records import Caller, is_personal
 from agent_app.storage.store import Store
 from fleet.base.messages import translations, word_list
 
@@ -41,6 +41,7 @@ _SAID = """
     ) AS is_command
     FROM messages AS said
     WHERE role = 'user' AND length(text) <= :longest AND meta ->> 'requester' = :requester
+    AND conversation GLOB :within
     AND turn != :turn AND conversation != 'mcp' AND conversation NOT GLOB 'key-*.mcp'
     AND (:stems IS NULL OR EXISTS (SELECT 1 FROM json_each(:stems) WHERE text LIKE value))
     AND (NOT is_command OR (
@@ -131,6 +132,9 @@ class Remarks:
     ) -> list[sqlite3.Row]:
         values = {"requester": caller.requester, "turn": caller.turn, "longest": _LONGEST}
         values |= {"stems": stems, "limit": limit, "joints": _JOINTS}
+        # A later key of the same name must not find them.
+        prefix = caller.conversation.partition(".")[0]
+        values["within"] = f"{prefix}.*" if is_personal(caller.conversation) else "*"
         return await self._store.execute(_SAID, values)
 
 

@@ -44,9 +44,12 @@ class Reminders:
     redact: Callable[[str], str] = str
 
     async def listing(self, owner: str | None) -> list[Reminder]:
-        """An owner's, or with None everybody's: ringing ones first, paused last, else by time."""
+        """An owner's: ringing ones first, paused last, else by time.
+
+        With None, everybody's but those of household keys.
+        """
         found = await self.store.execute(
-            "SELECT * FROM reminders WHERE owner = coalesce(?, owner) "
+            "SELECT * FROM reminders WHERE coalesce(owner = ?, owner NOT GLOB 'household:*') "
             "ORDER BY rang_at IS NULL, seconds_left, due_at, id",
             (owner,),
         )

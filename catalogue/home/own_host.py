@@ -42,7 +42,7 @@ def _prefect(host: Host) -> closing[Prefect]:
 def create_key(
     host: Host,
     name: Name,
-    role: Annotated[Literal["models", "viewer", "operator"], Arg("Its role.")],
+    role: Annotated[Literal["models", "viewer", "household", "operator"], Arg("Its role.")],
     by: Found = "command line",
     logs: Annotated[bool, Arg("Whether a viewer reads logs, which can show passwords.")] = False,
 ) -> HostSteps:

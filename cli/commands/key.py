@@ -1,5 +1,6 @@
 """`./muster key`: keys for the API and for the agent."""
 
+import shlex
 import sys
 from typing import TYPE_CHECKING, Annotated, Literal
 
@@ -27,11 +28,11 @@ def create_key(
         str | None, typer.Argument(metavar="NAME", help="Who or what gets the key.")
     ] = None,
     role: Annotated[
-        Literal["models", "viewer", "operator"] | None,
+        Literal["models", "viewer", "household", "operator"] | None,
         typer.Option(
             case_sensitive=False,
             help="models: language models and speech. viewer (default): also sees the fleet. "
-            "operator: everything.",
+            "household: only the chat, lists, reminders and the day. operator: everything.",
         ),
     ] = None,
     as_json: AsJson = False,
@@ -69,7 +70,11 @@ def create_key(
         typer.echo(f"Created the {key.role} key {key.name}. It is shown only once:\n")
         typer.echo(f"  {key.key}\n")
         also = "" if key.role == "models" else ", or to sign in to the page"
-        typer.echo(f"Use it as a client's API key{also}.")
+        if key.role == "household":
+            name = shlex.quote(key.name)
+            typer.echo(f"Invite this person to the page: muster sign-in {name}")
+        else:
+            typer.echo(f"Use it as a client's API key{also}.")
         if key.role == "viewer":
             typer.echo(_READS_LOGS if key.logs else _READS_NO_LOGS)
         typer.echo(f"To let it use servers outside the house: muster key allow-outside {key.name}")

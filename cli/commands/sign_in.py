@@ -30,7 +30,7 @@ def sign_in(
     """Print a link that signs a browser in to the web page. It works once, for ten minutes.
 
     It signs in as the owner, with all rights. For somebody else, create a key with
-    `muster key create NAME --role viewer`, and name it here.
+    `muster key create NAME --role household`, and name it here.
     If a phone can reach the page, QR codes lead it through trust and sign-in.
     """
     from runtime.lab_access import pass_on

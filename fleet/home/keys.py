@@ -52,15 +52,19 @@ class Forbidden(MusterError):
 
 
 class KeyRole(StrEnum):
-    """What a key may do. Each role includes those before it."""
+    """What a key may do. An operator includes every role, and a viewer includes `models`.
+
+    `household` stands apart: it has the chat, the lists and its reminders, and none of the fleet.
+    """
 
     MODELS = "models"
     VIEWER = "viewer"
+    HOUSEHOLD = "household"
     OPERATOR = "operator"
 
     def includes(self, other: KeyRole) -> bool:
-        roles = list(KeyRole)
-        return roles.index(self) >= roles.index(other)
+        is_lesser = (self, other) == (KeyRole.VIEWER, KeyRole.MODELS)
+        return is_lesser or self in {other, KeyRole.OPERATOR}
 
 
 class Key(Frozen):
@@ -95,28 +99,34 @@ class _KeyFile(Frozen):
     """`home_only` has the ids of the keys that may not use servers outside the house.
 
     New viewers are in `viewers`, which versions up to 0.7.0 ignore. Those would show them the text
-    of commands, so after a rollback such a key opens nothing.
+    of commands, so after a rollback such a key opens nothing. The same holds for `household`.
     """
 
     version: Literal[1] = 1
     keys: dict[str, Key]
     viewers: dict[str, Key] = Field(default_factory=dict)
+    household: dict[str, Key] = Field(default_factory=dict)
     home_only: set[str] = Field(default_factory=set)
 
     @property
     def named(self) -> dict[str, Key]:
         """All keys by digest, oldest first."""
         oldest = datetime.min.replace(tzinfo=UTC)
-        found = (self.keys | self.viewers).items()
+        found = (self.keys | self.viewers | self.household).items()
         return dict(sorted(found, key=lambda each: each[1].created_at or oldest))
 
+    def add(self, digest: str, key: Key) -> None:
+        apart = {KeyRole.VIEWER: self.viewers, KeyRole.HOUSEHOLD: self.household}
+        apart.get(key.role, self.keys)[digest] = key
+        self.home_only.add(key.id)
+
     def remove(self, digest: str) -> Key:
-        return (self.viewers if digest in self.viewers else self.keys).pop(digest)
+        sections = (self.viewers, self.household)
+        return next((each for each in sections if digest in each), self.keys).pop(digest)
 
     def write(self, path: Path) -> None:
-        derived = {"__all__": {"outside"}}
-        text = self.model_dump_json(indent=2, exclude={"keys": derived, "viewers": derived})
-        atomic_write(path, text, 0o600)
+        derived = {name: {"__all__": {"outside"}} for name in ("keys", "viewers", "household")}
+        atomic_write(path, self.model_dump_json(indent=2, exclude=derived), 0o600)
 
     def with_permission(self, key: Key) -> Key:
         return key.model_copy(update={"outside": key.id not in self.home_only})
@@ -239,7 +249,7 @@ class Keyring:
         if key_id and key_id.startswith(_ROOM):
             return self._of_room(key_id)
         stored = self._stored()
-        keys = (self._configured | stored.keys | stored.viewers).values()
+        keys = (self._configured | stored.keys | stored.viewers | stored.household).values()
         return next((stored.with_permission(key) for key in keys if key.id == key_id), None)
 
     def named(self, name: str) -> Key:
@@ -299,12 +309,11 @@ class Keyring:
             created_at=datetime.now(UTC),
             created_by=by,
             revocable=True,
-            logs=role is KeyRole.OPERATOR or logs,
+            logs=role is KeyRole.OPERATOR or (logs and role is not KeyRole.HOUSEHOLD),
         )
         with self._editing() as stored:
             self.check_new(name)  # again, under the lock
-            (stored.viewers if role is KeyRole.VIEWER else stored.keys)[digest_of(secret)] = key
-            stored.home_only.add(key.id)
+            stored.add(digest_of(secret), key)
         return NewKey(**key.model_dump(), key=secret)
 
     def revoke(self, name: str) -> Key:

@@ -72,7 +72,7 @@ async def me(services: Use, web: UseWeb, key: UseKey) -> Me:
         role=key.role,
         logs=key.logs,
         needs_zone=key.role is KeyRole.OPERATOR and lacks_zone(settings),
-        voice=bool(settings.voice) and key.role.includes(KeyRole.VIEWER),
+        voice=bool(settings.voice) and key.role is not KeyRole.MODELS,
         vision=any(tool.name == "vision" for tool in services.gate.tools_for(key.role)),
         prefect_url=settings.prefect_url,
         version=VERSION,

@@ -10,7 +10,7 @@ from fastapi.responses import JSONResponse
 from pydantic import BaseModel, Field
 from sse_starlette import EventSourceResponse, ServerSentEvent
 
-from agent_app.records import Message
+from agent_app.records import Message, personal_prefix
 from agent_app.web.auth.roles import namespace
 from agent_app.web.bodies import StrictBody
 from agent_app.web.context import (
@@ -35,6 +35,7 @@ _SUMMARIES = """
     FROM (
         SELECT conversation, min(id) AS low, max(id) AS high FROM messages
         WHERE conversation GLOB :prefix || '*'
+        AND (:prefix != '' OR conversation NOT GLOB :personal)
         GROUP BY conversation ORDER BY high DESC LIMIT :limit OFFSET :offset
     ) AS span
     JOIN messages AS oldest ON oldest.id = low JOIN messages AS newest ON newest.id = high
@@ -147,5 +148,6 @@ async def _summaries(
     services: Services, key: Key, limit: int, offset: int
 ) -> list[ConversationSummary]:
     values = {"prefix": namespace(key), "limit": limit, "offset": offset}
+    values["personal"] = f"{personal_prefix('[0-9a-f]' * 12)}*"
     rows = await services.store.execute(_SUMMARIES, values)
     return [ConversationSummary(**dict(row)) for row in rows]

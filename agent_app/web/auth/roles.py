@@ -4,7 +4,8 @@ import re
 from typing import Any
 
 from agent_app.llm.location import is_outside
-from agent_app.records import Signal
+from agent_app.records import Signal, is_personal, personal_prefix
+from fleet.base.messages import localized
 from fleet.home.keys import Forbidden, Key, KeyRole, logs_denied
 
 # Patterns for "METHOD /path". Everything else needs an operator, so a new route starts closed.
@@ -20,7 +21,7 @@ _ROUTES = {
         r"GET /api/(machines|cluster|models|runs|conversations)(/.+)?",
         r"POST /api/(chat|ticket|sign-in-links|tools/[^/]+|conversations/[^/]+/interrupt)",
         r"GET /api/manual(-search|(-images)?/[^/]+)?",
-        r"GET /api/(operations|conditions|new-pcs|rooms)",
+        r"GET /api/(operations|conditions|new-pcs|rooms|agenda)",
         r"GET /api/backups(/[^/]+)?",
         r"\w+ /api/reminders(/[^/]+(/(dismiss|pause|resume|skip))?)?",
         r"POST /api/undo",
@@ -28,6 +29,21 @@ _ROUTES = {
         r"WEBSOCKET /ws(/voice)?",
     ),
 }
+# All that a household key may use. No wildcard reaches beyond a name or a number.
+_HOUSEHOLD = re.compile(
+    "|".join(
+        (
+            r"GET /api/(me|agenda|changes|lists|conversations|conversation-summaries)",
+            r"(POST|DELETE) /session",
+            r"POST /api/(chat|ticket|sign-in-links|undo)",
+            r"GET /api/conversations/[^/]+/messages",
+            r"POST /api/conversations/[^/]+/interrupt",
+            r"\w+ /api/lists/items(/[^/]+)?",
+            r"\w+ /api/reminders(/[^/]+(/(dismiss|pause|resume|skip))?)?",
+            r"WEBSOCKET /ws(/voice)?",
+        )
+    )
+)
 _PATTERNS = {role: re.compile("|".join(routes)) for role, routes in _ROUTES.items()}
 
 
@@ -48,6 +64,10 @@ def require(key: Key, role: KeyRole) -> None:
 
 def require_route(key: Key, method: str, path: str) -> None:
     """Raise Forbidden unless the API key may use this route."""
+    if key.role is KeyRole.HOUSEHOLD:
+        if not _HOUSEHOLD.fullmatch(f"{method} {path}"):
+            raise localized(Forbidden, "people-route-denied", name=key.name)
+        return
     require(key, role_for(method, path))
     if not key.logs and path.startswith("/api/cluster/logs"):
         raise logs_denied()
@@ -59,23 +79,32 @@ def may_reach(key: Key, *urls: str | None) -> bool:
 
 
 def namespace(key: Key) -> str:
-    """Return the prefix of an API key's conversations. Operators see all conversations."""
+    """Return the prefix of an API key's conversations. Operators see all but personal ones."""
+    if key.role is KeyRole.HOUSEHOLD:
+        return personal_prefix(key.id)
     return "" if key.role is KeyRole.OPERATOR else f"key-{key.id}."
 
 
 def stored_name(key: Key, conversation: str) -> str:
-    """Map a client's conversation name to its stored name in the key's namespace."""
+    """Map a client's conversation name to its stored name. Raises Forbidden for another's."""
+    if not namespace(key) and is_personal(conversation):
+        raise localized(Forbidden, "people-conversation-denied")
     return namespace(key) + conversation
 
 
 def as_seen_by(key: Key, signal: Signal) -> Signal | None:
     """Strip the key's namespace from a signal's conversation; None if hidden from the key."""
-    prefix = namespace(key)
-    if not prefix:
+    prefix, is_household = namespace(key), key.role is KeyRole.HOUSEHOLD
+    if not prefix and not is_personal(signal.conversation):
         return signal
+    if (is_household or not prefix) and signal.kind in {"list", "reminder"}:
+        # It may concern a shared list, or a reminder for somebody else: the page loads them anew.
+        return signal.model_copy(update={"conversation": "", "data": {}})
+    if not prefix:
+        return None
     if signal.conversation.startswith(prefix) and signal.kind != "approval":
         name = signal.conversation.removeprefix(prefix)
-    elif signal.kind == "run":
+    elif signal.kind == "run" and not is_household:
         name = ""
     else:
         return None

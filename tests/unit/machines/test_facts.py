@@ -8,8 +8,8 @@ import pytest
 from hypothesis import given, seed
 from hypothesis import strategies as st
 
-from agent_app.approvals.gate import VIEWER_TOOLS
 from agent_app.approvals.policy import Policy, Verdict, judge
+from agent_app.approvals.rights import VIEWER_TOOLS
 from catalogue.entries import facts
 from catalogue.fact import Rows
 from catalogue.look import MOST_ROWS, answer_from, table

@@ -13,7 +13,7 @@ from anyio.from_thread import start_blocking_portal
 from websockets.exceptions import ConnectionClosed, InvalidStatus
 from websockets.sync.client import connect
 
-from agent_app.approvals.gate import VIEWER_TOOLS
+from agent_app.approvals.rights import VIEWER_TOOLS
 from agent_app.assembly import assembled
 from agent_app.services import Services
 from agent_app.tools.toolbox import Toolbox

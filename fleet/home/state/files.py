@@ -320,6 +320,11 @@ FILES = (
     ),
     _choice("agent/keys.json", model("fleet.home.keys:_KeyFile"), "named keys and their roles"),
     _choice("agent/servers.json", OBJECTS, "connected model servers"),
+    _choice(
+        "agent/connections.json",
+        model("fleet.home.connections:Connection", list),
+        "connected calendars and Home Assistant",
+    ),
     _choice("agent/examples.json", OBJECT, "sentences learnt from your choices"),
     _choice("rooms.json", model("fleet.rooms.records:Room", list), "the rooms with a voice"),
     _choice("assets/pins.json", OBJECTS, "accepted unsigned installer packages"),

@@ -50,6 +50,7 @@ from fleet.home.ansible_secrets import read_secrets
 from fleet.home.audit import Requester
 from fleet.home.audit_spool import AuditSpool
 from fleet.home.configuration import editable_store
+from fleet.home.connections import read_connections
 from fleet.home.keys import Keyring, KeyRole
 from fleet.home.local_keys import ensure_local_keys, ensure_prefect_password
 from fleet.home.pki import authority, browser_ca, encryption, public
@@ -156,6 +157,7 @@ REFUSE: dict[str, Reader] = {
     "owner_keys.pub": owner_keys.read,
     "agent/keys.json": lambda s: Keyring(s).listing(),
     "agent/servers.json": read_servers,
+    "agent/connections.json": read_connections,
     "rooms.json": rooms.read,
     "assets/pins.json": read_pins,
     "term.json": active.require_active,
@@ -270,6 +272,7 @@ def whole(tmp_path_factory: pytest.TempPathFactory) -> Path:
         "expert-model": "smollm2-135m\n",
         "stick.version": "13.1-abcdef\n",
         "jobs/checks.json": "{}\n",
+        "agent/connections.json": "[]\n",
         "prefect/prefect.db.version": version("prefect"),
         **dict.fromkeys(
             ("agent/servers.json", "assets/pins.json", "cluster/failed-repairs.json"), "[]\n"

@@ -17,8 +17,8 @@ CONTROL_PLANE = ("openssh-client",)
 # Optional: without the package, Muster downloads restic when it first needs it.
 BACKUPS = PROGRAMS["restic"].packages
 
-# For running code in a sandbox and reading text in pictures; without them the agent refuses both.
-AGENT = ("bubblewrap", "libseccomp2", "tesseract-ocr")
+# For running code in a sandbox and reading text in pictures and scans; the agent refuses without.
+AGENT = ("bubblewrap", "libseccomp2", "tesseract-ocr", "tesseract-ocr-deu", "poppler-utils")
 
 ASSETS = PROGRAMS["gpg"].packages
 # As root, the base system of all PCs is built too.

@@ -1,1 +1,1 @@
-"""Read attached texts, PDFs and pictures."""
+"""Read attached texts, PDFs, Word files, mails and pictures."""

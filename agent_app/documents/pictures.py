@@ -62,8 +62,8 @@ def prepare_for_ocr(data: bytes) -> Picture:
 
 
 def _open(data: bytes) -> tuple[Any, str]:
-    """Check the image's header, then return its decoded first frame and its format."""
-    from PIL import Image, UnidentifiedImageError  # noqa: PLC0415 (heavy, used here alone)
+    """Check the image's header, then return its upright first frame and its format."""
+    from PIL import Image, ImageOps, UnidentifiedImageError  # noqa: PLC0415 (heavy)
 
     if len(data) > SIZE_LIMIT:
         raise ToolRefused(
@@ -73,6 +73,7 @@ def _open(data: bytes) -> tuple[Any, str]:
         image = Image.open(io.BytesIO(data), formats=_FORMATS)
         _judge_size(*image.size)
         image.load()
+        ImageOps.exif_transpose(image, in_place=True)
     except UnidentifiedImageError:
         raise ToolRefused(
             "This file is not a readable image.", remedy=f"Use one of {', '.join(_FORMATS)}."

@@ -12,7 +12,7 @@ from standalone.base.errors import SetupFailed
 
 _SECONDS = 45.0
 # One block of text of one size, as on a console.
-_OPTIONS = ("stdout", "-l", "eng", "--psm", "6")
+_OPTIONS = ("stdout", "-l", "eng+deu", "--psm", "6")
 _PAGE = "page.png"
 _NOT_FOUND = 127
 

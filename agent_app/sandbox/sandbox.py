@@ -9,6 +9,8 @@ import asyncio
 import json
 import os
 import shutil
+import sys
+import sysconfig
 from collections.abc import Mapping, Sequence
 from contextlib import ExitStack
 from dataclasses import dataclass, field
@@ -28,6 +30,7 @@ from standalone.base.product import PRODUCT
 WORK = "/work"
 PROGRAM = "/code/program"
 _PYTHON = "/usr/bin/python3"
+_OWN_PYTHON, _OWN_LIBRARIES = "/muster/python", "/muster/libraries"
 _NOBODY = 65_534
 _INSIDE_UID = 1000
 _READY = b"ready\n"
@@ -62,13 +65,15 @@ class Limits:
 @dataclass(frozen=True)
 class Execution:
     """A sandbox run: `program` is placed at PROGRAM and `files` in the working directory WORK;
-    `outputs` names the files to copy out of WORK afterwards.
+    `outputs` names the files to copy out of WORK afterwards. With `needs_own_python`, Muster's
+    Python and its libraries are mounted read-only, for a command from `own_python`.
     """
 
     command: tuple[str, ...]
     program: bytes
     files: Mapping[str, bytes] = field(default_factory=dict)
     outputs: tuple[str, ...] = ()
+    needs_own_python: bool = False
 
 
 @dataclass(frozen=True)
@@ -126,6 +131,22 @@ async def run_in_sandbox(
         raise _no_sandbox(ended)
     found, missing = parse_files(said[len(_READY) :], execution.outputs)
     return Done(ended=ended, files=found, missing=missing)
+
+
+def own_python() -> tuple[str, ...]:
+    """The command that starts Muster's Python in the sandbox."""
+    variables = {
+        "PYTHONHOME": _OWN_PYTHON,
+        "PYTHONPATH": f"{WORK}:{_OWN_LIBRARIES}",
+        "LD_LIBRARY_PATH": f"{_OWN_PYTHON}/lib",
+    }
+    program = f"{_OWN_PYTHON}/bin/python{sysconfig.get_python_version()}"
+    return (
+        "/usr/bin/env",
+        *(f"{name}={value}" for name, value in variables.items()),
+        program,
+        "-S",
+    )
 
 
 def find_bubblewrap(search_path: str | None = None) -> str:
@@ -219,6 +240,9 @@ def sandbox_arguments(execution: Execution, limits: Limits, fds: Descriptors) ->
         str(fds.program),
         PROGRAM,
     ]
+    if execution.needs_own_python:
+        arguments += ["--ro-bind", sys.base_prefix, _OWN_PYTHON]
+        arguments += ["--ro-bind", sysconfig.get_path("purelib"), _OWN_LIBRARIES]
     for name in execution.files:
         arguments += ["--perms", "0644", "--file", str(fds.files[name]), f"{WORK}/{name}"]
     environment = {

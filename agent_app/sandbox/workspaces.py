@@ -33,6 +33,7 @@ class Workspace:
     def __init__(self, settings: Settings, conversation: str) -> None:
         digest = hashlib.sha256(conversation.encode()).hexdigest()[:32]
         self.folder: Path = settings.agent_dir / "workspaces" / digest
+        self.sandbox_socket = settings.sandbox_socket
 
     def names(self) -> list[str]:
         """The names of all files, sorted."""

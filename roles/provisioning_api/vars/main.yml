@@ -21,7 +21,13 @@ __provisioning_api_packages:
 # Debian has this one only for x86.
 __provisioning_api_x86_packages: [grub-pc-bin]
 # For the agent's tools code_runner and vision, and to parse Compose files.
-__provisioning_api_sandbox_packages: [bubblewrap, docker-compose, libseccomp2, tesseract-ocr]
+__provisioning_api_sandbox_packages:
+  - bubblewrap
+  - docker-compose
+  - libseccomp2
+  - poppler-utils
+  - tesseract-ocr
+  - tesseract-ocr-deu
 # For llama.cpp: its library, and the compiler (fleet/models/toolchain.py) if no ready-made one fits the CPU.
 __provisioning_api_expert_packages: [libgomp1]
 __provisioning_api_build_packages: [cmake, g++, ninja-build]

@@ -12,6 +12,7 @@ from pathlib import Path
 import psutil
 import pytest
 
+from agent_app.documents.reading import read_file
 from agent_app.errors import ToolFailed
 from agent_app.sandbox.sandbox import PROGRAM, Execution, Limits
 from agent_app.sandbox.service import run_in_service
@@ -19,6 +20,7 @@ from fleet.base.processes.children import Stop
 from fleet.home.settings import Settings
 from standalone.base.errors import SetupFailed
 from tests.support import sandbox_client
+from tests.support.documents import pdf, shown
 from tests.support.waiting import wait_for
 
 SERVICE = (sys.executable, "-m", "agent_app.sandbox.service")
@@ -54,6 +56,10 @@ def test_both_tools_use_the_service(
     monkeypatch.setenv("PATH", str(tmp_path))
     settings = Settings(home=tmp_path, sandbox_socket=service)
     assert sandbox_client.EXPECTED == asyncio.run(sandbox_client.use_tools(settings))
+
+
+def test_a_document_is_parsed_in_the_service(service: Path) -> None:
+    assert ("Bill",) == asyncio.run(read_file("a.pdf", pdf(shown("Bill")), service)).pages
 
 
 def test_files_of_the_largest_size_pass_whole(service: Path) -> None:

@@ -36,9 +36,9 @@ def read(home: Path, name: str, data: bytes) -> Document:
 
 
 def parsers() -> list[psutil.Process]:
-    children = psutil.Process().children()
-    running = (each for each in children if each.status() != psutil.STATUS_ZOMBIE)
-    return [each for each in running if "pdf_pages.py" in " ".join(each.cmdline())]
+    children = {each.pid for each in psutil.Process().children(recursive=True)}
+    running = (each for each in psutil.process_iter(["cmdline"]) if each.pid in children)
+    return [each for each in running if "documents.parsers" in " ".join(each.info["cmdline"] or ())]
 
 
 @pytest.mark.parametrize("line_end", ["\n", "\r\n", "\r"])
@@ -74,16 +74,18 @@ def test_a_pdf_is_read_by_its_pages(tmp_path: Path, name: str, password: str | N
     ("name", "make", "cause"),
     [
         ("a.pdf", lambda: pdf(shown("secret"), password="key"), "encrypted with a password"),
-        ("a.pdf", lambda: pdf(b"0 0 9 9 re f"), "probably a scan"),
+        ("a.pdf", lambda: pdf(b"0 0 9 9 re f"), "no legible text"),
         ("a.pdf", lambda: pdf(shown(LETTER))[:300], "damaged"),
         ("a.pdf", with_a_broken_page, "damaged"),
-        ("a.pdf", lambda: b"<html>Please log in</html>", "is not a PDF"),
+        ("a.pdf", lambda: b"<html>Please log in</html>", "not what its name says"),
         ("a.pdf", lambda: pdf(*[b""] * (MOST_PAGES + 1)), "at most 300 pages"),
         ("a.pdf", lambda: pdf(b" " * (100 << 20)), "cannot be read within"),
         ("a.txt", lambda: b"a" * (MOST_CHARACTERS + 1), "1000000 characters"),
         ("a.txt", lambda: b" \r\n", "is empty"),
-        ("a.docx", lambda: b"PK\x03\x04" + bytes(50), "office document"),
-        ("a.txt", lambda: bytes(range(256)) * 9, "neither text nor a PDF"),
+        ("a.docx", lambda: b"PK\x03\x04" + bytes(50), "damaged"),
+        ("a.doc", lambda: b"\xd0\xcf\x11\xe0" + bytes(50), "office document"),
+        ("a.pdf", lambda: pdf(*[b"0 0 9 9 re f"] * 21), "at most 20 scanned pages"),
+        ("a.txt", lambda: bytes(range(256)) * 9, "not a kind of file that I read"),
     ],
 )
 def test_an_unreadable_file_names_the_cause(tmp_path: Path, name, make, cause: str) -> None:
@@ -91,7 +93,7 @@ def test_an_unreadable_file_names_the_cause(tmp_path: Path, name, make, cause: s
         read(tmp_path, name, make())
 
 
-@pytest.mark.parametrize(("limit", "value"), [("PDF_SECONDS", 1), ("PDF_MEMORY", 100 << 20)])
+@pytest.mark.parametrize(("limit", "value"), [("PARSER_SECONDS", 1), ("PARSER_MEMORY", 100 << 20)])
 def test_a_costly_pdf_ends_at_the_limits(tmp_path: Path, monkeypatch, limit, value) -> None:
     monkeypatch.setattr(documents, limit, value)
     with pytest.raises(ToolRefused, match="cannot be read within"):

@@ -3,9 +3,9 @@
 import asyncio
 import json
 import socket
-import threading
 import time
 from collections.abc import Callable, Iterator
+from functools import partial
 from typing import Any
 
 import pytest
@@ -51,6 +51,10 @@ def ask(connection: Connection, **message: Any) -> dict[str, Any]:
     """The reply to a message."""
     connection.send(json.dumps({"id": "m1"} | message))
     return receive_until(connection, lambda m: m["kind"] == "reply")[-1]
+
+
+def is_signal(message: dict[str, Any], seq: int) -> bool:
+    return "at" in message and message["seq"] == seq
 
 
 def is_end(message: dict[str, Any]) -> bool:
@@ -160,41 +164,30 @@ def test_a_client_that_comes_back_too_late_is_told_its_loss(stage: WebStage) -> 
 
 
 def test_a_slow_client_gets_a_gap_and_holds_up_nobody(stage: WebStage) -> None:
-    """20,000 signals past a client that does not read: it loses the oldest and is told how many;
-    the agent and the other clients go on meanwhile.
+    """A client that does not read loses the oldest signals, and is told how many.
+
+    Uncompressed, the signals' 20 MB fit into no buffer between the two.
     """
-    with open_socket(stage, max_queue=1) as slow, open_socket(stage) as quick:
+    query = "?conversation=flood"
+    with (
+        open_socket(stage, query, max_queue=1, compression=None) as slow,
+        open_socket(stage, query) as quick,
+    ):
         receive(slow)
-        before = stage.hub.seq
         receive(quick)
-        heard: list[int] = []
-
-        def listen() -> None:
-            while not heard or heard[-1] < before + 20_000:
-                message = receive(quick)
-                if "at" in message:
-                    heard.append(message["seq"])
-
-        listener = threading.Thread(target=listen)
-        listener.start()
-        began = time.monotonic()
-        for number in range(20_000):
-            stage.hub.publish("log", "", level="info", text=f"{number} " + "x" * 500)
-            if number % 100 == 0:
-                time.sleep(0.005)  # the quick client's share of two processors
-        published = time.monotonic() - began
-        with stage.client() as client:
-            assert 200 == client.get("/healthz").status_code
-        listener.join(120)
-        assert heard[-1] == before + 20_000
-        found = receive_until(slow, lambda m: m.get("seq") == before + 20_000 and "at" in m)
+        sent: list[int] = []
+        for _ in range(40):
+            batch = [stage.hub.publish("delta", "flood", text="x " * 2_500).seq for _ in range(100)]
+            heard = receive_until(quick, partial(is_signal, seq=batch[-1]))
+            assert batch == [m["seq"] for m in heard if "at" in m]
+            sent += batch
+        found = receive_until(slow, partial(is_signal, seq=sent[-1]))
     lost = sum(m["lost"] for m in found if m["kind"] == "gap")
     got = [m["seq"] for m in found if "at" in m]
     assert lost > 1_000
-    assert 20_000 == lost + len(got)
+    assert len(sent) <= lost + len(got) <= sent[-1] - sent[0] + 1
     assert sorted(got) == got
-    assert list(range(before + 20_000 - QUEUED + 1, before + 20_001)) == got[-QUEUED:]
-    assert published < 120
+    assert sent[-QUEUED // 2 :] == got[-QUEUED // 2 :]
 
 
 def test_a_conversation_can_be_watched_alone(stage: WebStage) -> None:

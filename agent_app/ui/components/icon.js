@@ -4,8 +4,10 @@ const CIRCLE = "M12 3a9 9 0 1 0 0 18 9 9 0 0 0 0-18";
 const PATHS = {
   overview: "M4 4h6v8H4zM14 4h6v4h-6zM14 12h6v8h-6zM4 16h6v4H4z",
   lists: "m3 6 2 2 3-4M3 16l2 2 3-4M12 7h9M12 17h9",
+  letters: "M3 5h18v14H3zM3 7l9 6 9-6",
   rooms: "M3 11l9-8 9 8M5 10v10h14V10M9 14v2m3-4v6m3-4v2",
   bell: "M4 17h16l-2-3v-4a6 6 0 0 0-12 0v4zM10 20.5h4",
+  calendar: "M4 6h16v14H4zM4 11h16M8 3v5M16 3v5",
   timer: "M12 6a7.5 7.5 0 1 0 0 15 7.5 7.5 0 0 0 0-15M12 10v4M9.5 3h5",
   applications: "M12 3l8 4.5v9L12 21l-8-4.5v-9zM4 7.5l8 4.5 8-4.5M12 12v9",
   machines: "M3 5h18v11H3zM8 20h8M12 16v4",

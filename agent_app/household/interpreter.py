@@ -532,7 +532,10 @@ def _stand_apart(first: Clause, second: Clause) -> bool:
         return False
     if second.request.is_value_first:
         return has(spelt(frame), "nouns") and second.tool == "set_timer"
-    is_completion = has_lists[1] and not has_lists[0] and first.intent == second.intent
+    # A word that the second reading cannot explain is the first one's last item.
+    is_last_item = first.tool in LIST_CHANGES and second.tool not in CHANGES and 0 in second.unread
+    is_alike = is_last_item or first.intent == second.intent
+    is_completion = has_lists[1] and not has_lists[0] and is_alike
     is_pointing = is_a(spelt(second.request.inside), "referring")
     is_unfinished = first.reading.question and first.tool == second.tool
     return not (is_completion or is_unfinished or (is_pointing and has_lists[1]))

@@ -69,6 +69,8 @@ reminders: |
   when is grandma's birthday => agenda(about=grandma's birthday)
 
 lists: |
+  add Milk, eggs and milk to the list => add_to_list(items=Milk, eggs and milk)
+  add rice and milk to the packing list => add_to_list(items=rice and milk; list=packing list)
   Oh, and add Ham, jam and the tea to the list please. => add_to_list(items=Ham, jam and the tea)
   ok can you also add 1,5 l 3.5% milk to our list? => add_to_list(items=1,5 l 3.5% milk)
   chuck some capers on the deli list => add_to_list(items=some capers; list=deli list)

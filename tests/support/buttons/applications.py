@@ -4,6 +4,7 @@ from playwright.sync_api import expect
 
 from tests.support.buttons.owner import Owner
 from tests.support.mission_control import press
+from tests.support.waiting import wait_for
 
 ENTRY = "Anna was here"
 
@@ -40,14 +41,18 @@ def container(owner: Owner, machine: str, name: str) -> str:
 
 
 def newest_backup(owner: Owner, volume: str) -> str:
-    listed = owner.get("backups")["listing"]["backups"]
-    return next((each["id"] for each in listed if f"{each['volume']}".endswith(f"/{volume}")), "")
+    def listed() -> list[str]:
+        backups = owner.get("backups")["listing"]["backups"]
+        return [each["id"] for each in backups if f"{each['volume']}".endswith(f"/{volume}")]
+
+    return wait_for(f"a backup of {volume}", listed)[0]
 
 
 def saved_file(owner: Owner, volume: str, name: str) -> bool:
     """Whether restic finds the file in the volume's newest backup."""
     backup = newest_backup(owner, volume)
-    return bool(backup and owner.get(f"backups/{backup}/files?path=&search={name}")["entries"])
+    found = owner.get(f"backups/{backup}/files?search={name}&older=true")["entries"]
+    return any(each["backup"] == backup for each in found)
 
 
 def is_member(owner: Owner, machine: str) -> bool:

@@ -252,21 +252,21 @@ def a_plain_jobs_volume_is_created_from_its_plan(owner: Owner) -> None:
 
 
 @case("flow_setup_backup", "flow_backup_home", "flow_check_backup", stage=2, uses=["backups"])
-def a_second_copy_gets_the_backups_which_are_checked(owner: Owner) -> None:
-    page, client = owner.page, client_of(owner)
+def the_second_copy_moves_to_a_folder_and_gets_the_backups(owner: Owner) -> None:
+    """The first deployment has put it on the application's machine."""
+    page = owner.page
 
     def snapshots(machine: str) -> set[str]:
-        return {
-            *owner.sh(machine, "find /srv /var/lib -path '*/repositories/*/snapshots/*'").split()
-        }
+        return {*owner.sh(machine, "find /srv /mnt /var/lib -path '*/snapshots/*' -type f").split()}
 
     owner.visit("settings/backup")
-    press(page, "Add a second copy")
+    press(page, "Move the second copy")
+    owner.fill(machine="/")
     with owner.pressing("flow_setup_backup"):
-        owner.fill(machine=client)
-    owner.verify("flow_setup_backup", lambda: snapshots(client))
+        owner.fill(value="/mnt/copy")
+    owner.verify("flow_setup_backup", lambda: snapshots(""))
 
-    before = {each: snapshots(each) for each in (owner.laptop.server, client)}
+    before = {each: snapshots(each) for each in (owner.laptop.server, "")}
     owner.visit("backups")
     with owner.pressing("flow_backup_home"):
         press(page, "Back up now")

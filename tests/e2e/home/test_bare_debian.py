@@ -1,6 +1,7 @@
-"""The README's two commands, as root in a fresh clone, on each Debian without Python 3.14.
+"""The README's two commands, as root in a fresh clone, on Debian 12.
 
 The computer is a laboratory machine, so its own laboratory runs inside of that.
+The entry `e2e/buttons` starts in the same way on Debian 13.
 """
 
 import re
@@ -26,9 +27,8 @@ _MUSTER += ("PIP_NO_INDEX=1", f"PIP_FIND_LINKS={WHEELS}", "./muster")
 _PREPARE = "mkdir muster/var; mount -t tmpfs -o mode=0700 tmpfs muster/var; touch up.out"
 
 
-@pytest.mark.parametrize(("suite", "own_python"), [("bookworm", "3.11"), ("trixie", "3.13")])
-def test_up_and_chat(tmp_path: Path, suite: str, own_python: str) -> None:
-    with debian(suite), laboratory(tmp_path, "10.214.57.0/24") as settings:
+def test_up_and_chat(tmp_path: Path) -> None:
+    with debian("bookworm"), laboratory(tmp_path, "10.214.57.0/24") as settings:
         laptop = Node(settings, machine.boot(settings, "laptop"), tmp_path)
         bring_wheels(settings, laptop.machine)
         publish_checkout(tmp_path / "source")
@@ -50,4 +50,4 @@ def test_up_and_chat(tmp_path: Path, suite: str, own_python: str) -> None:
         laptop.inside(*_MUSTER, "lab", "console", "lab-1", "--", "htop", "--version")
         python = laptop.inside("readlink", "-f", "muster/.venv/bin/python")
         assert re.fullmatch(r"/usr/local/lib/muster-python/\w+/bin/python3\.14\n", python)
-        assert laptop.inside("python3", "--version").startswith(f"Python {own_python}.")
+        assert laptop.inside("python3", "--version").startswith("Python 3.11.")

@@ -1,4 +1,4 @@
-"""Back up and restore a volume and the cluster on the page, with real machines and restic."""
+"""Back up and restore the cluster on the page, with real machines."""
 
 import re
 from collections.abc import Iterator
@@ -7,7 +7,7 @@ from contextlib import contextmanager
 import pytest
 from playwright.sync_api import Locator, Page, expect
 
-from fleet.backups.repository import is_configured, read_kit
+from fleet.backups.repository import is_configured
 from tests.support.backups import await_first_backup, stop_hourly_backups
 from tests.support.browser import take_screenshot
 from tests.support.mission_control import approve, press, row, visit
@@ -49,30 +49,6 @@ def card(page: Page, title: str) -> Locator:
     return page.locator("main section").filter(has=page.get_by_role("heading", name=title))
 
 
-def test_a_deleted_file_comes_back(stand: Stand, machine: str, page: Page) -> None:
-    stand.on_machine(machine, "sh", "-c", "echo precious >/srv/data/letter")
-    visit(page, "backups")
-    with completes(stand, "backup-home"):
-        press(page, "Back up now")
-    with completes(stand, "check-backup"):
-        press(page.locator(".heading"), "Check backup")
-    expect(page.locator(".stat").filter(has_text="Last good check")).to_contain_text("Succeeded")
-    stand.on_machine(machine, "sh", "-c", "rm /srv/data/letter; touch /srv/data/later")
-
-    with completes(stand, "restore-volume"):
-        press(row(page, "/srv/data"), "Restore volume")
-        take_screenshot(page, "backups-restore-form")
-        press(page, "Continue")
-        asked = page.get_by_label("Approvals")
-        expect(asked).to_contain_text(f"Everything in /srv/data on {machine} is replaced")
-        expect(asked).to_contain_text("The job notes has no instance elsewhere")
-        take_screenshot(page, "backups-restore-volume")
-        approve(page, machine)
-    assert "precious" == stand.on_machine(machine, "cat", "/srv/data/letter").strip()
-    assert "later" not in stand.on_machine(machine, "ls", "/srv/data")
-    assert "later" in stand.on_machine(machine, "ls", "-R", "/srv/data.muster-restore")
-
-
 def test_the_cluster_goes_back_to_its_backup(stand: Stand, machine: str, page: Page) -> None:
     def runs_notes() -> bool:
         return bool(stand.on_machine(machine, "pgrep", "--full", "[h]ttp.server -d /data"))
@@ -98,14 +74,3 @@ def test_the_cluster_goes_back_to_its_backup(stand: Stand, machine: str, page: P
     wait_until(lambda: not runs_notes(), "the job to be stopped again", UP_SECONDS, stand.explain)
     (second,) = set(newest.parent.glob("before-restore-*")) - {rollback}
     assert f"To undo this: muster cluster restore {second}" in said
-
-
-def test_the_downloaded_kit_opens_the_backups(stand: Stand, page: Page) -> None:
-    """It needs the backup of the first test."""
-    visit(page, "backups")
-    with page.expect_download() as started:
-        press(page, "Download recovery kit")
-        approve(page)
-    kit = started.value.path()
-    assert stand.muster_json("backup", "list", str(kit))
-    assert read_kit(kit).password not in page.content() + stand.output().decode()

@@ -86,7 +86,7 @@ entries:
   e2e/backups/test_volumes.py:
     shard: backups
     covers: [volumes, backups, fleet/cluster/jobs/, tasks/cluster/, flows/deploy_job.py, fencing]
-  e2e/buttons/test_2_buttons.py:
+  e2e/buttons/test_buttons.py:
     shard: buttons
     alone: true
     estimate: 40

@@ -43,6 +43,7 @@ from agent_app.pipeline.builder import PipelineBuilder
 from agent_app.pipeline.tool_calls import ModelTools
 from agent_app.records import Caller, Message, Reach, Role
 from agent_app.reminders.book import Reminders
+from agent_app.reminders.people import People
 from agent_app.reminders.ringing import Ringer
 from agent_app.routing.router import Router
 from agent_app.routing.rules import Vector
@@ -76,6 +77,7 @@ from agent_app.tools.machines.reachability import unreachable_among
 from agent_app.tools.machines.registry import RegistryTools
 from agent_app.tools.machines.silencing import SilencingTools
 from agent_app.tools.manual.tool import manual_tool
+from agent_app.tools.people import PeopleTools
 from agent_app.tools.plan import PlanTools
 from agent_app.tools.provisioning.installation import InstallationTools
 from agent_app.tools.provisioning.membership import MemberTools
@@ -174,8 +176,8 @@ async def assembled(settings: Settings) -> AsyncIterator[Services]:
             matcher, embedder, settings.cache_dir / "intents", settings.agent_dir / "examples.json"
         )
         stack.callback(meaning.close)
-        lists = Lists(store, hub, redact)
-        reminders = Reminders(store, hub, lambda: datetime.now(settings.zone), redact)
+        lists, people = Lists(store, hub, redact), People(settings)
+        reminders = Reminders(store, hub, lambda: datetime.now(settings.zone), redact, people)
         household = Household(embedder, settings.cache_dir / "household", lists, reminders)
         stack.callback(household.close)
         site = partial(_site, names, known, settings)
@@ -329,6 +331,7 @@ async def _start(stack: AsyncExitStack, services: Services, follow_ups: FollowUp
     services.conversations.dismiss = lambda turn: dismiss(turn.caller)
     await stack.enter_async_context(repeating(ringer.ring, 1))
     await stack.enter_async_context(repeating(ringer.send_notifications, 1))
+    await stack.enter_async_context(repeating(ringer.notify_people, 1))
     planner = services.pipelines.understanding.planner
     await stack.enter_async_context(repeating(planner.read_ahead, 2))
     await stack.enter_async_context(repeating(services.pipelines.tools.read_ahead, 2))
@@ -390,6 +393,10 @@ def own_tools(services: Services) -> list[Tool]:
         *in_rooms.tools(),
         *map(undo.recorded, memory_tools.make_tools(services.memory, lambda: settings.zone)),
         *map(undo.recorded, ReminderTools(services.reminders).tools()),
+        *map(
+            undo.recorded,
+            PeopleTools(People(settings), services.reminders, services.lists, api).tools(),
+        ),
         *Intercom(settings, services.speakers, redact).tools(),
         *AdministrationTools(
             api, services.snapshots, services.debug, settings, services.hub, services.prefect

@@ -22,6 +22,7 @@ VIEWER_TOOLS = _PERSONAL | {
 HOUSEHOLD_TOOLS = _PERSONAL | {
     *("add_to_list", "read_list", "find_on_list", "tick_off", "untick", "remove_from_list"),
     *("replace_on_list", "clear_list", "show_lists", "calculate", "tell_room"),
+    *("tell_person", "send_list"),
 }
 ROOM_TOOLS = VIEWER_TOOLS | HOUSEHOLD_TOOLS | {"vision"}
 

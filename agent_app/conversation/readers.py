@@ -23,6 +23,7 @@ from agent_app.conversation.dialogue.undo import UNDO
 from agent_app.conversation.dialogue.words import has, is_only
 from agent_app.conversation.household_reading import read_household, read_memory
 from agent_app.conversation.parsing import as_variant, variants_of
+from agent_app.conversation.people_reading import read_people
 from agent_app.conversation.picking import read_choice
 from agent_app.conversation.sentence import Sentence, once
 from agent_app.conversation.topics import topic_of
@@ -71,6 +72,8 @@ async def is_exact(sentence: Sentence) -> bool:
     if sentence.typed or is_answer or await read_choice(sentence) or await firm_command(sentence):
         return True
     if expression_in(text, sentence.language) or code_in(text) or sentence.query:
+        return True
+    if await read_people(sentence):
         return True
     if await read_household(sentence) or await _undoes_at_home(sentence):
         return True
@@ -255,6 +258,7 @@ async def _quoted_error(sentence: Sentence) -> Candidate | None:
 READERS: dict[str, Reader] = {
     "choice": read_choice,
     "challenge": _challenge,
+    "people": read_people,
     "code": _code,
     "attachment": _attachment,
     "memory": read_memory,

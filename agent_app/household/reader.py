@@ -2,15 +2,17 @@
 
 import asyncio
 from collections.abc import Sequence
+from dataclasses import replace
 from functools import cached_property
 from pathlib import Path
 
+from agent_app.household.grounding import with_its_verb
 from agent_app.household.interpreter import Interpreter
 from agent_app.household.objections import objection
 from agent_app.household.reading import CHANGES, Before, Reading, Situation, Waiting
 from agent_app.household.scores import Scores
 from agent_app.household.sentence import Sentence
-from agent_app.intents.results import Match
+from agent_app.intents.results import Match, edited
 from agent_app.lists.store import Lists
 from agent_app.memory.embedder import Embedder
 from agent_app.reminders.book import Reminders
@@ -25,7 +27,7 @@ class Household:
 
     def __init__(self, embedder: Embedder, cache: Path, lists: Lists, reminders: Reminders) -> None:
         self._scores = Scores(embedder, cache)
-        self._lists, self._reminders = lists, reminders
+        self._lists, self._reminders, self.people = lists, reminders, reminders.people
 
     async def read(
         self, text: str, language: str, before: Before, *, owner: str, machines: Sequence[str] = ()
@@ -34,13 +36,13 @@ class Household:
         is_too_long = len(text) > LONGEST_SENTENCE
         said = f"{text[:_ENDS]} {text[-_ENDS:]}" if is_too_long else text
         sentence = await asyncio.to_thread(Sentence.of, said, language)
-        own, lists = await self._reminders.listing(owner), await self._lists.all()
+        own, lists = await self._reminders.managed(owner), await self._lists.all()
         situation = Situation(self._reminders.now(), own, lists, machines, before)
         reading = await (await self._ready()).read(sentence, situation)
         if is_too_long and reading and any(call.tool in CHANGES for call in reading.calls):
             limit = translate("household-too-long", language, most=LONGEST_SENTENCE)
             return reading.asking(Waiting.NOTHING, limit)
-        return reading
+        return _for_the_same_person(reading, sentence, before) if reading else None
 
     async def objection(
         self,
@@ -77,3 +79,12 @@ class Household:
     @cached_property
     def _interpreter(self) -> Interpreter:
         return Interpreter(self._scores)
+
+
+def _for_the_same_person(reading: Reading, sentence: Sentence, before: Before) -> Reading:
+    """After a reminder for Anna, "and at 3 to ring Jo" is for her too."""
+    person = before.calls[-1].arguments.get("person") if before.calls else None
+    if not (person and sentence.pieces and with_its_verb(sentence, before)):
+        return reading
+    calls = (edited(c, person=person) if c.tool == "set_reminder" else c for c in reading.calls)
+    return replace(reading, calls=tuple(calls))

@@ -10,6 +10,7 @@ from typing import Literal
 from agent_app.errors import UnknownReminder
 from agent_app.events import Hub
 from agent_app.reminders import changes, rows
+from agent_app.reminders.people import People, Person
 from agent_app.reminders.reminder import OPERATORS, Kind, Reminder, Ring
 from agent_app.storage.store import Store
 from agent_app.undo.recording import deleting, undoable
@@ -21,6 +22,8 @@ from standalone.base.errors import InvalidRequest
 MOST = 100
 """The limit for each owner."""
 LONGEST_TEXT = 200
+LONGEST_MESSAGE = 400
+"""With its sender and its time, it must fit into a notification."""
 Debt = Literal["owes_notice", "owes_notification"]
 Change = Callable[[Reminder, datetime], Reminder]
 """One of `changes`: it gets the stored reminder and the time."""
@@ -29,6 +32,17 @@ Change = Callable[[Reminder, datetime], Reminder]
 def owner_of(role: KeyRole, requester: str) -> str:
     """Operators and rooms share their reminders. Any other key has its own."""
     return OPERATORS if role is KeyRole.OPERATOR or room_in(requester) else requester
+
+
+def is_person(owner: str) -> bool:
+    """Whether this owner, or requester, is a household key."""
+    return owner.startswith(f"{KeyRole.HOUSEHOLD}:")
+
+
+def sent_by(sender: str, person: Person) -> dict[str, str]:
+    """The fields of a reminder that a requester sets for a person."""
+    place = {"owner": person.owner, "conversation": person.conversation}
+    return place | {"sender": sender, "recipient": person.name}
 
 
 @dataclass(frozen=True)
@@ -42,6 +56,7 @@ class Reminders:
     hub: Hub
     now: Callable[[], datetime]
     redact: Callable[[str], str] = str
+    people: People | None = None
 
     async def listing(self, owner: str | None) -> list[Reminder]:
         """An owner's: ringing ones first, paused last, else by time.
@@ -55,9 +70,24 @@ class Reminders:
         )
         return [*map(rows.reminder_in, found)]
 
+    async def managed(self, owner: str | None) -> list[Reminder]:
+        """The `listing`, and then those that this owner has set for others and that still wait."""
+        own = await self.listing(owner)
+        found = await self.store.execute(
+            "SELECT * FROM reminders WHERE sender != '' AND NOT is_message AND due_at IS NOT NULL "
+            "ORDER BY due_at, id"
+        )
+        sent = [
+            each.but(ring=None)  # it rings for its recipient
+            for each in map(rows.reminder_in, found)
+            if (each.sender if is_person(each.sender) else OPERATORS) == (owner or OPERATORS)
+        ]
+        known = {each.id for each in own}
+        return [*own, *(each for each in sent if each.id not in known)]
+
     async def get(self, number: int, owner: str | None) -> Reminder:
         """Raises UnknownReminder, also for one of another owner."""
-        for each in await self.listing(owner):
+        for each in await self.managed(owner):
             if each.id == number:
                 return each
         raise localized(UnknownReminder, "reminder-unknown")
@@ -65,8 +95,16 @@ class Reminders:
     async def add(self, kind: Kind, when: str, text: str, **fields: str | bool) -> Reminder:
         """`fields` are its `owner`, `conversation` and `language`, and perhaps `is_alarm`."""
         now, given = self.now(), {"id": 0, "kind": kind, "text": self._checked(text)} | fields
-        new = changes.timed(Reminder.model_validate(given), when, now)
+        return await self._insert(changes.timed(Reminder.model_validate(given), when, now), now)
 
+    async def send(self, person: Person, text: str, sender: str, language: str) -> Reminder:
+        """Store a message, which rings at once. The caller keeps it within LONGEST_MESSAGE."""
+        now, text = self.now(), one_line(self.redact(text))
+        given = {"id": 0, "kind": "reminder", "text": text, "language": language, "due_at": now}
+        new = Reminder.model_validate(given | sent_by(sender, person) | {"is_message": True})
+        return await self._insert(new, now)
+
+    async def _insert(self, new: Reminder, now: datetime) -> Reminder:
         def insert(connection: sqlite3.Connection) -> Reminder:
             _make_room(connection, new.owner)
             return rows.insert(connection, new, now)
@@ -195,6 +233,7 @@ def _advanced(
         rows.update(connection, after, now)
         return "changed", after
     # A viewer's key must not put text on the owner's phone.
-    debts = {"owes_notice": True, "owes_notification": after.owner == OPERATORS}
+    has_phone = after.owner == OPERATORS or is_person(after.owner)
+    debts = {"owes_notice": True, "owes_notification": has_phone}
     rows.update(connection, after, now, rung_until=now.timestamp(), **debts)
     return "rang", after

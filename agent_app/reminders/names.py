@@ -147,7 +147,7 @@ def _by_name(name: Sequence[str], pool: Sequence[Reminder]) -> list[Meant]:
     """Those whose text has the words. "Last", "next" or "ringing" picks among them."""
 
     def having(words: Sequence[str]) -> list[Reminder]:
-        fitting = [each for each in pool if has_words(each.text, words, each.language)]
+        fitting = [e for e in pool if has_words(f"{e.text} {e.recipient}", words, e.language)]
         return [each for each in fitting if {*words} <= {*phrase(each.text)}] or fitting
 
     first, rest = name[0], having(name[1:])

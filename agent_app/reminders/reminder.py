@@ -1,5 +1,6 @@
 """A timer or reminder, and how it is worded. Pure."""
 
+import re
 from datetime import UTC, datetime, timedelta
 from functools import lru_cache
 from typing import Literal
@@ -9,9 +10,10 @@ from pydantic import Field, computed_field
 from agent_app.markdown_text import literal
 from fleet.base.durations import exact_duration
 from fleet.base.frozen import Frozen
-from fleet.base.messages import translate
+from fleet.base.messages import translate, word_list
 from fleet.base.times.rules import Rule
 from fleet.base.times.wording import describe_moment, describe_rule
+from fleet.home.keys import OWNER, room_in
 
 Kind = Literal["timer", "reminder"]
 OPERATORS = ""
@@ -37,7 +39,8 @@ class Reminder(Frozen):
     """`text` is a timer's name, and `seconds` its length. `due_at` is the next ring, if any.
 
     A series has a `rule`, as RFC 5545 text. A paused timer has `seconds_left` and no `due_at`.
-    `conversation` and `language` are those in which it was set.
+    `conversation` and `language` are those in which it was set. One for another person rings in
+    their conversation, and has their name as its `recipient` and a requester as its `sender`.
     """
 
     id: int
@@ -47,6 +50,9 @@ class Reminder(Frozen):
     conversation: str
     language: str
     is_alarm: bool = False
+    is_message: bool = False
+    sender: str = ""
+    recipient: str = ""
     seconds: int | None = None
     seconds_left: int | None = None
     due_at: datetime | None = None
@@ -114,11 +120,27 @@ def for_chat(reminder: Reminder) -> Reminder:
     return reminder.but(text=literal(reminder.text))
 
 
+def called(who: str, language: str, joint: Literal["from", "for", "to"]) -> str:
+    """A key's name or a requester after a preposition, as in "from Anna" or "for the owner"."""
+    if room := room_in(who):
+        return translate("people-room", language, room=room)
+    name = who.rpartition(":")[2]
+    is_owner = who in {OWNER, "local"} or re.fullmatch(r"[0-9a-f]{8}", who)
+    return translate(f"people-{joint}", language, name=name.title(), is_owner=bool(is_owner))
+
+
 def title(reminder: Reminder, language: str) -> str:
     """What it is, as in "Timer “pasta” (9 minutes)"."""
     length = exact_duration(reminder.seconds or 0, language)
     text, kind = reminder.text, "alarm" if reminder.is_alarm else reminder.kind
-    return translate(f"{kind}-title", language, named=bool(text), text=text, length=length)
+    if reminder.is_message:
+        return translate(
+            "people-message", language, text=text, name=called(reminder.sender, language, "from")
+        )
+    what = translate(f"{kind}-title", language, named=bool(text), text=text, length=length)
+    if not reminder.recipient:
+        return what
+    return f"{what} {called(reminder.recipient, language, 'for')}"
 
 
 def due(reminder: Reminder, now: datetime, language: str) -> str:
@@ -154,6 +176,12 @@ def announcement(reminder: Reminder, now: datetime, language: str) -> str:
     length = exact_duration(reminder.seconds or 0, language)
     text = reminder.text
     said = translate(f"{reminder.kind}-rings", language, named=bool(text), text=text, length=length)
+    if reminder.sender:
+        key = "people-message-rings" if reminder.is_message else "people-reminder-rings"
+        if reminder.is_message and text.partition(" ")[0] in word_list("people-conjunctions"):
+            key = "people-clause-rings"
+        name = called(reminder.sender, language, "from")
+        said = translate(key, language, name=name, named=bool(text), text=text)
     if reminder.ring is None or not reminder.ring.is_late:
         return said
     when = describe_moment(reminder.ring.due_at, now, language)

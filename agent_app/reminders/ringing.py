@@ -4,13 +4,14 @@ A ring is committed first, and owed until it is delivered. Both receivers know a
 key, so a crash between the two steps neither loses nor doubles it.
 """
 
-from collections.abc import Awaitable, Callable, Collection
-from dataclasses import dataclass
+import asyncio
+from collections.abc import Awaitable, Callable, Collection, Sequence
+from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from typing import Any
 
 from agent_app.records import Caller, room_conversation
-from agent_app.reminders.book import Reminders, owner_of
+from agent_app.reminders.book import Reminders, is_person, owner_of
 from agent_app.reminders.reminder import Reminder, Ring, announcement, for_chat, title
 from fleet.base.messages import join_and, translate
 
@@ -18,6 +19,8 @@ RING = "reminder"
 """In the meta of a ring's notice: the reminder's id."""
 # Later on, a bare "stop" is about something else.
 _JUST_RUNG = timedelta(minutes=10)
+_FIRST_PAUSE, _LONGEST_PAUSE = timedelta(seconds=2), timedelta(minutes=5)
+_GIVES_UP = timedelta(days=1)
 RINGS_FOR = timedelta(minutes=2)
 """How long a room repeats a ring that nobody stops."""
 
@@ -40,6 +43,7 @@ class Ringer:
     tell: Callable[[str, str, dict[str, Any]], Awaitable[None]]
     notify: Callable[[str, str], Awaitable[None]]
     rooms: Collection[str] = ()
+    _retries: dict[str, datetime] = field(default_factory=dict)
 
     async def ring(self) -> None:
         await self.reminders.ring_due()
@@ -51,12 +55,35 @@ class Ringer:
     async def send_notifications(self) -> None:
         """A job of its own, so that an unreachable API delays no ring. Raises MusterError."""
         for each, ring in await self.reminders.owing("owes_notification"):
-            if any(rings_aloud(each, room, self.reminders.now()) for room in self.rooms):
-                continue
-            # The service may be slow as well, so the time is always given.
-            due_at = ring.due_at.astimezone(self.reminders.now().tzinfo)
-            await self.notify(_key(each, ring), f"{due_at:%H:%M} {self._text(each, ring)}")
+            is_aloud = any(rings_aloud(each, room, self.reminders.now()) for room in self.rooms)
+            if not (is_aloud or is_person(each.owner)):
+                await self.notify(_key(each, ring), self._notification(each, ring))
+                await self.reminders.delivered(each, ring, "owes_notification")
+
+    async def notify_people(self) -> None:
+        """Send to the household keys' own addresses. Another job, because those may hang."""
+        owed = [e for e in await self.reminders.owing("owes_notification") if is_person(e[0].owner)]
+        owners = {each.owner for each, _ in owed}
+        await asyncio.gather(*(self._notify_person(owner, owed) for owner in owners))
+
+    async def _notify_person(self, owner: str, owed: Sequence[tuple[Reminder, Ring]]) -> None:
+        """In order, up to a failure. The pause after it grows with the age of the ring."""
+        people, now = self.reminders.people, self.reminders.now()
+        if people is None or self._retries.get(owner, now) > now:
+            return
+        person = people.owning(owner)
+        for each, ring in (pair for pair in owed if pair[0].owner == owner):
+            is_wanted = person and now - ring.at < _GIVES_UP and await people.has_address(person)
+            text = self._notification(each, ring)
+            if person and is_wanted and not await people.notify(person, text):
+                self._retries[owner] = now + min(_FIRST_PAUSE + (now - ring.at), _LONGEST_PAUSE)
+                return
             await self.reminders.delivered(each, ring, "owes_notification")
+
+    def _notification(self, reminder: Reminder, ring: Ring) -> str:
+        """The service may be slow as well, so the time is always given."""
+        due_at = ring.due_at.astimezone(self.reminders.now().tzinfo)
+        return f"{due_at:%H:%M} {self._text(reminder, ring)}"
 
     async def dismiss(self, caller: Caller) -> str | None:
         """Answer a bare "stop"; None unless one of the speaker's has just rung."""

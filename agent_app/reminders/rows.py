@@ -13,6 +13,7 @@ from fleet.base.times.rules import Rule
 _AS_THEY_ARE = {
     *("kind", "text", "owner", "conversation", "language"),
     *("is_alarm", "seconds", "seconds_left", "rule"),
+    *("is_message", "sender", "recipient"),
 }
 
 

@@ -22,6 +22,8 @@ class StoredReminders(Subject):
     table = "reminders"
     drifting = frozenset(
         {"due_at", "moved_to", "zone", "rang_for", "rang_at", "rung_until", *_DELIVERED}
+        # These never change, and the journal's rows from before they existed lack them.
+        | {"is_message", "sender", "recipient"}
     )
 
     @override

@@ -8,6 +8,7 @@ from collections.abc import Awaitable, Callable, Sequence
 from dataclasses import replace
 from datetime import timedelta
 from functools import partial
+from typing import Any
 
 from agent_app.approvals.tool import FILLED_IN, Arguments, Tool, ToolSet, takes, tool
 from agent_app.errors import ToolRefused, translated
@@ -16,11 +17,12 @@ from agent_app.records import Caller, ToolResult
 from agent_app.reminders import changes, names
 from agent_app.reminders.agenda import occurrences, period_in
 from agent_app.reminders.answers import Answers
-from agent_app.reminders.book import Change, Reminders, owner_of
+from agent_app.reminders.book import Change, Reminders, owner_of, sent_by
 from agent_app.reminders.names import Meant
 from agent_app.reminders.questions import Question
 from agent_app.reminders.reminder import Kind, Reminder, placed
 from agent_app.reminders.request import Request, split, timer_name
+from agent_app.tools.people import recipient
 from fleet.base.messages import localized, word_list
 from fleet.base.times.finding import time_words
 from fleet.base.times.periods import read_period
@@ -32,6 +34,13 @@ _WORDS = {"type": "string", "maxLength": 1000}
 _WHEN = _WORDS | {"description": "The owner's words for the time."}
 _WHICH = _WORDS | {"description": "The owner's words for it."}
 _FLAG = {"type": "boolean"}
+_REMINDER = {
+    "when": _WHEN,
+    "text": _WORDS,
+    "is_alarm": _FLAG,
+    "person": _WORDS | {"description": FILLED_IN["description"]},
+    "confirmed": FILLED_IN,
+}
 _CHANGE = {
     "which": _WHICH,
     "when": _WHEN,
@@ -62,11 +71,11 @@ class ReminderTools(ToolSet):
         request = _request(given, "duration", "name", caller)
         return await self._add("timer", request._replace(text=timer_name(request.text)), caller)
 
-    @tool(takes({"when": _WHEN, "text": _WORDS, "is_alarm": _FLAG, "confirmed": FILLED_IN}))
+    @tool(takes(_REMINDER))
     async def set_reminder(self, given: Arguments, caller: Caller) -> ToolResult:
         """Set a reminder or an alarm, once or recurring."""
-        alarm = {"is_alarm": True} if given.get("is_alarm") else {}
-        return await self._add("reminder", _request(given, "when", "text", caller), caller, **alarm)
+        more = {name: given[name] for name in ("is_alarm", "person") if given.get(name)}
+        return await self._add("reminder", _request(given, "when", "text", caller), caller, **more)
 
     @tool(takes({"which": _WHICH, "day": _WHEN}))
     async def list_reminders(self, given: Arguments, caller: Caller) -> ToolResult:
@@ -168,12 +177,13 @@ class ReminderTools(ToolSet):
         texts = (self._answers(caller).ended("reminder-dismissed", e.reminder) for e in ringing)
         return ToolResult(ok=True, text="\n".join(texts))
 
-    async def _add(self, kind: Kind, request: Request, caller: Caller, **alarm: bool) -> ToolResult:
+    async def _add(self, kind: Kind, request: Request, caller: Caller, **more: Any) -> ToolResult:
         """Store it, or ask for its time. The text then waits, and is not read for a time again."""
         _require_untainted(caller)
         when, text, unused = request
         asks, text_key = ("duration", "name") if kind == "timer" else ("when", "text")
-        waiting = {asks: when, text_key: text, "confirmed": [text], **alarm}
+        waiting = {asks: when, text_key: text, "confirmed": [text], **more}
+        fields = self._place(more.pop("person", ""), caller) | more
         if unused:
             may_agree = bool((said := read(when)) and said.is_complete)
             question = self._answers(caller).about_unused(request, may_agree=may_agree)
@@ -181,20 +191,20 @@ class ReminderTools(ToolSet):
         try:
             if not when:
                 raise localized(TimeMissing, f"{kind}-when")
-            added = await self._reminders.add(
-                kind,
-                when,
-                text,
-                owner=owner_of(caller.role, caller.requester),
-                conversation=caller.conversation,
-                language=caller.language,
-                **alarm,
-            )
+            added = await self._reminders.add(kind, when, text, language=caller.language, **fields)
         except InvalidRequest as error:
             if kind == "timer" or not isinstance(error, TimeMissing):
                 waiting[asks] = ""
             raise _Asking(_worded(error, caller), arguments=waiting, asks=asks) from None
         return self._stored(f"{kind}-set", [added], caller)
+
+    def _place(self, name: str, caller: Caller) -> dict[str, str]:
+        """Whose it is and where it rings: the caller's own, unless it is for another person."""
+        owner = owner_of(caller.role, caller.requester)
+        person = recipient(self._reminders.people, name, caller) if name else None
+        if person and person.owner != caller.requester:
+            return sent_by(caller.requester, person)
+        return {"owner": owner, "conversation": caller.conversation}
 
     async def _remove(self, found: Sequence[Meant], caller: Caller) -> ToolResult:
         """Delete each, or skip its named rings."""
@@ -209,7 +219,7 @@ class ReminderTools(ToolSet):
         return ToolResult(ok=True, text="\n".join(texts))
 
     async def _own(self, caller: Caller) -> list[Reminder]:
-        return await self._reminders.listing(owner_of(caller.role, caller.requester))
+        return await self._reminders.managed(owner_of(caller.role, caller.requester))
 
     async def _meant(self, which: str, caller: Caller) -> list[Meant]:
         """Those that a change may be about. Raises InvalidRequest for none, with what there is."""

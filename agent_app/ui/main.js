@@ -1,6 +1,6 @@
 // Mission Control's entry point: signs in, and maps the first part of the address to a view.
 
-import { checkSession, session, signIn } from "./api/session.js";
+import { checkSession, isHousehold, session, signIn } from "./api/session.js";
 import { lazy } from "./components/lazy.js";
 import { WatchedRestore } from "./components/restore_progress.js";
 import { Shell, theme } from "./components/shell.js";
@@ -60,6 +60,7 @@ function App() {
   document.documentElement.dataset.theme = useStore(theme);
   if (me === undefined) return null;
   if (me && invitation) return h(SwitchAccount, { me, token: invitation });
+  if (isHousehold()) return h(Shell, { views: { lists: Household } });
   return me ? h(Shell, { views }) : h(WatchedRestore, null, h(SignIn, null));
 }
 

@@ -19,6 +19,7 @@ from fleet.base.messages import Text
 if TYPE_CHECKING:
     from clients.prefect.cancellation import Cancellation
     from clients.prefect.client import Prefect
+    from fleet.home.keys import Key
 
 Name = Annotated[str, line("What it applies to.")]
 Work = Annotated[Callable[[], Any], Arg("Makes the change.", internal=True, schema={})]
@@ -57,10 +58,22 @@ def create_key(
 @local("key revoke", needs_registry=False)
 def revoke_key(host: Host, name: Name) -> HostSteps:
     """Revoke a key of the agent."""
+    from catalogue.home import phones
     from fleet.home.keys import Keyring
 
     (keys := Keyring(host.settings)).revocable(name)
-    return _steps(Text("state-plan-revoke-key"), partial(keys.revoke, name))
+
+    def revoke() -> Key:
+        phones.disconnect(host.settings, key := keys.revoke(name))
+        return key
+
+    return _steps(Text("state-plan-revoke-key"), revoke)
+
+
+@local("key notify", needs_registry=False)
+def change_phone(host: Host, name: Name, work: Work) -> HostSteps:
+    """Set or remove the notification address of a household key."""
+    return _steps(Text("people-plan-phone"), work)
 
 
 @local("key allow-outside", needs_registry=False)

@@ -1,7 +1,9 @@
 """`./muster key`: keys for the API and for the agent."""
 
+import os
 import shlex
 import sys
+from functools import partial
 from typing import TYPE_CHECKING, Annotated, Literal
 
 import typer
@@ -73,6 +75,7 @@ def create_key(
         if key.role == "household":
             name = shlex.quote(key.name)
             typer.echo(f"Invite this person to the page: muster sign-in {name}")
+            typer.echo(f"To send reminders and messages to their phone: muster key notify {name}")
         else:
             typer.echo(f"Use it as a client's API key{also}.")
         if key.role == "viewer":
@@ -118,6 +121,41 @@ def revoke(
     _settings()
     key = change(own_host.revoke_key, {"name": name}, plan, yes, as_json)
     print_result(key, f"Revoked the key {key.name}.", as_json)
+
+
+@app.command("notify")
+def notify(
+    name: Name,
+    *,
+    off: Annotated[bool, typer.Option("--off", help="Remove the address.")] = False,
+    as_json: AsJson = False,
+    plan: Plan = False,
+    yes: Yes = False,
+) -> None:
+    """Send a household key's reminders and messages to that person's phone.
+
+    Asks for an address such as ntfys://ntfy.example/TOPIC, or reads it from standard input, because
+    it is a secret. It is saved once it has accepted a test message.
+    """
+    from catalogue.home import phones
+    from fleet.base.messages import language_of
+    from fleet.home.keys import Keyring
+
+    phones.require_person(key := Keyring(loaded := _settings()).named(name))
+    if off or plan:
+        work = partial(phones.disconnect, loaded, key)
+    else:
+        asks = partial(typer.prompt, "Notification address", hide_input=True, err=True)
+        url = asks() if sys.stdin.isatty() else sys.stdin.readline()
+        language = loaded.notify_language or language_of(os.environ)
+        work = partial(phones.connect, loaded, key, url, language)
+    address = change(own_host.change_phone, {"name": key.name, "work": work}, plan, yes, as_json)
+    if as_json:
+        print_json({"name": key.name, "address": address})
+    elif address:
+        typer.echo(f"Reminders and messages for {key.name} go to {address}. A test was sent.")
+    else:
+        typer.echo(f"Reminders and messages for {key.name} appear only on their page.")
 
 
 @app.command("allow-outside")

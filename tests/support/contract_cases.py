@@ -163,6 +163,7 @@ CASES = {
     "revoke_key": Case({"name": "viewer"}, "viewer"),
     "allow_outside": Case(line="viewer"),
     "deny_outside": Case(line="viewer"),
+    "change_phone": Case(given=_WORK),
     "use_language_model": Case(
         {"model": "auto"},
         given={"model": "auto"},

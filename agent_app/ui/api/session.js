@@ -9,6 +9,9 @@ export const session = new Store(/** @type {{me?: Get<"/api/me"> | null, error?:
 /** Only decides which buttons to show; the server enforces roles. */
 export const isOperator = () => session.value.me?.role === "operator";
 
+/** Such a key has only the chat, the lists and the day. */
+export const isHousehold = () => session.value.me?.role === "household";
+
 export async function checkSession() {
   try {
     const me = await api("GET", "api/me");

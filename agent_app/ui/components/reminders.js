@@ -80,10 +80,14 @@ function timerRow(timer) {
 
 /** @param {Reminder} reminder */
 function reminderRow(reminder) {
-  const { id, text, rule, due_at, ring } = reminder;
+  const { id, text, rule, due_at, ring, recipient } = reminder;
   return [
     span(`tile ${ring ? "warn" : "info"}`, icon("bell")),
-    div("grow", h("strong", null, text || local(reminder.title)), div("dim", ring ? t("rings") : local(reminder.when))),
+    div(
+      "grow",
+      h("strong", null, (!recipient && text) || local(reminder.title)),
+      div("dim", ring ? t("rings") : local(reminder.when)),
+    ),
     div(
       "row",
       rule && due_at && button(t("reminder-skip"), () => tell(id, "skip")),

@@ -3,7 +3,7 @@
 import { approvals, isOpen } from "../api/approvals.js";
 import { messageOf } from "../api/http.js";
 import { forgetUnwatched } from "../api/live.js";
-import { isOperator, session, signOut } from "../api/session.js";
+import { isHousehold, isOperator, session, signOut } from "../api/session.js";
 import { connect, connection } from "../api/socket.js";
 import { div, h, span, useErrorBoundary, useLayoutEffect, useMemo, useState } from "../lib/dom.js";
 import { href, route } from "../lib/router.js";
@@ -67,6 +67,10 @@ export function languageButton() {
 /** @param {Get<"/api/me">} me */
 export const accountName = me => (me.requester === "owner" ? t("owner") : t("key-name", { name: me.name }));
 
+/** @param {string} section */
+const isOpenTo = section =>
+  isHousehold() ? section === "lists" : isOperator() || !["approvals", "settings"].includes(section);
+
 /** @param {{current: string, onClick: () => void}} props */
 function Navigation({ current, onClick }) {
   const count = useStore(approvals).filter(isOpen).length;
@@ -84,12 +88,13 @@ function Navigation({ current, onClick }) {
     "nav",
     { id: "navigation", "aria-label": t("navigation"), "data-all": showsAll },
     div("brand", logo(), span("", "Muster")),
-    SECTIONS.filter(name => isOperator() || !["approvals", "settings"].includes(name)).map(name =>
+    SECTIONS.filter(isOpenTo).map(name =>
       h(
         "a",
         {
           href: href(name === "overview" ? [] : [name]),
           class: MAIN.includes(name) ? undefined : "further",
+          style: isHousehold() ? { gridColumn: "1 / -1" } : undefined,
           "aria-current": name === current && "page",
           onClick: leave,
         },
@@ -98,17 +103,18 @@ function Navigation({ current, onClick }) {
         name === "approvals" && count > 0 && h("b", { class: "count" }, count),
       ),
     ),
-    h(
-      "button",
-      {
-        class: MAIN.includes(current) ? undefined : "current",
-        "aria-expanded": showsAll,
-        onClick: () => setOpen(!showsAll),
-      },
-      icon("more"),
-      span("", t("nav.more")),
-      count > 0 && !showsAll && span("waiting", span("offscreen", t("waiting-more", { count }))),
-    ),
+    !isHousehold() &&
+      h(
+        "button",
+        {
+          class: MAIN.includes(current) ? undefined : "current",
+          "aria-expanded": showsAll,
+          onClick: () => setOpen(!showsAll),
+        },
+        icon("more"),
+        span("", t("nav.more")),
+        count > 0 && !showsAll && span("waiting", span("offscreen", t("waiting-more", { count }))),
+      ),
     me && div("account", twoLines(accountName(me), label("role", me.role))),
   );
 }
@@ -135,9 +141,10 @@ function ErrorBoundary({ children }) {
 /** @param {{views: Views}} props */
 export function Shell({ views }) {
   const {
-    path: [name = "overview", ...path],
+    path: [wanted = "overview", ...path],
     query,
   } = useStore(route);
+  const name = isHousehold() ? "lists" : wanted;
   // Not an effect, so that the handshake runs during the first layout.
   useMemo(connect, []);
   const [chatOpen, setChatOpen] = useState(!narrow.matches || Boolean(query.chat));

@@ -2,7 +2,7 @@
 
 import { messageOf, path } from "../api/http.js";
 import { useLists } from "../api/queries.js";
-import { isOperator } from "../api/session.js";
+import { isHousehold, isOperator } from "../api/session.js";
 import { button, checkbox, field, iconButton } from "../components/controls.js";
 import { card, heading, loaded } from "../components/layout.js";
 import { dialog, toast } from "../components/overlays.js";
@@ -108,11 +108,13 @@ function Lists() {
   );
 }
 
+const hasLists = () => isOperator() || isHousehold();
+
 export const Household = () => [
-  heading(t("lists-title"), null, isOperator() && button(t("list-new"), newList)),
+  heading(t("lists-title"), null, hasLists() && button(t("list-new"), newList)),
   div(
     "columns",
-    isOperator() && div("stack", h(Lists, null)),
-    div("stack times", h(Timers, null), h(Reminders, null), isOperator() && h(RecentChanges, null)),
+    hasLists() && div("stack", h(Lists, null)),
+    div("stack times", h(Timers, null), h(Reminders, null), hasLists() && h(RecentChanges, null)),
   ),
 ];

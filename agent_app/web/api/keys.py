@@ -1,20 +1,23 @@
 """Routes to list, create, change and revoke API keys, and to invite their holders."""
 
 import asyncio
+from functools import partial
 
 from fastapi import APIRouter, Request
+from pydantic import Field, SecretStr
 
+from agent_app.errors import translated
 from agent_app.tools.own_host import submit
 from agent_app.web.api.audit import audited
 from agent_app.web.auth.access import LOCAL
 from agent_app.web.auth.links import Invitation, invitation_for
 from agent_app.web.bodies import StrictBody
 from agent_app.web.context import Requester, UseKey, UseWeb
-from catalogue.home import own_host
+from catalogue.home import own_host, phones
 from catalogue.requests import titles
-from fleet.base.messages import localized, translations
+from fleet.base.messages import LANGUAGES, localized, translations
 from fleet.home.keys import Forbidden, Key, KeyRole, NewKey, outside_denied, wants_logs
-from standalone.base.errors import InvalidRequest
+from standalone.base.errors import InvalidRequest, MusterError
 from standalone.base.remote_text import sanitize
 
 router = APIRouter(tags=["keys"])
@@ -32,6 +35,13 @@ class KeyChange(StrictBody):
     """Whether a key may use model and speech servers outside the house."""
 
     outside: bool
+
+
+class Phone(StrictBody):
+    """An Apprise URL, or "" to remove it. The test message is in the `language`."""
+
+    address: SecretStr = Field(max_length=2_000)
+    language: str = Field(default="en", pattern=f"^({'|'.join(LANGUAGES)})$")
 
 
 @router.get("/api/keys")
@@ -56,8 +66,8 @@ async def create(wanted: KeyRequest, web: UseWeb, requester: Requester, request:
 async def invite(name: str, web: UseWeb, by: UseKey, request: Request) -> Invitation:
     """Create a link that signs one browser in with this named key.
 
-    Nobody gains a right by it: an operator is invited only by the owner or by the key's creator,
-    and a key that may use servers outside the house only by one that may too.
+    Nobody gains a right by it: an operator or a household key is invited only by the owner or by
+    the key's creator, and a key that may use servers outside the house only by one that may too.
     """
     title = translations("access-title-invite", name=sanitize(name, 60))
     with audited(request, by.requester, "invite", title):
@@ -65,7 +75,7 @@ async def invite(name: str, web: UseWeb, by: UseKey, request: Request) -> Invita
         if not key.revocable or key.role is KeyRole.MODELS:
             raise localized(InvalidRequest, "access-invite-not-named", name=key.name)
         is_own = is_owner or by.id == key.id or by.requester == key.created_by
-        if key.role is KeyRole.OPERATOR and not is_own:
+        if key.role is not KeyRole.VIEWER and not is_own:
             raise localized(Forbidden, "access-invite-denied", name=key.name)
         if key.outside and not (by.outside or is_owner):
             raise outside_denied()
@@ -86,6 +96,29 @@ async def change(name: str, wanted: KeyChange, web: UseWeb, by: UseKey, request:
         key = await submit(web.services.settings, entry, name=name)
     web.feeds.refresh()
     return key
+
+
+@router.get("/api/phones")
+async def phone_addresses(web: UseWeb) -> dict[str, str]:
+    """The household keys' notification addresses, masked, by the key's id."""
+    return await asyncio.to_thread(phones.addresses, web.services.settings)
+
+
+@router.put("/api/keys/{name}/phone", status_code=204)
+async def change_phone(
+    name: str, wanted: Phone, web: UseWeb, requester: Requester, request: Request
+) -> None:
+    """Set a household key's notification address, once it has accepted a test message."""
+    entry, settings = own_host.change_phone, web.services.settings
+    with audited(request, requester, entry.tool, titles(entry, {"name": name})):
+        phones.require_person(key := web.keys.named(name))
+        work = partial(phones.disconnect, settings, key)
+        if url := wanted.address.get_secret_value().strip():
+            work = partial(phones.connect, settings, key, url, wanted.language)
+        try:
+            await submit(settings, entry, name=key.name, work=work)
+        except MusterError as error:
+            raise translated(error, wanted.language) from None
 
 
 @router.delete("/api/keys/{name}", status_code=204)

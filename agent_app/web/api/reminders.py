@@ -69,10 +69,11 @@ async def listing(
 ) -> list[ShownReminder]:
     """The key's timers and reminders: those that ring, then the others by their time.
 
+    Those that it has set for other people come last.
     Operators share theirs. With `owner=all`, an operator also gets those of viewers' keys.
     """
     whose = _reach(key) if owner else owner_of(key.role, key.requester)
-    found = await services.on_main(services.reminders.listing(whose))
+    found = await services.on_main(services.reminders.managed(whose))
     return [_shown(each, services.reminders.now(), key) for each in found]
 
 

@@ -49,5 +49,5 @@ access-name-taken = Im Ordner gibt es { $detail } schon.
 access-name-taken-remedy = Wähle einen anderen Namen.
 access-title-invite = { $name } zur Anmeldung einladen
 access-invite-not-named = Der Schlüssel { $name } lässt sich nicht einladen: Er gehört dem Besitzer, stammt aus den Einstellungen oder darf nur Modelle nutzen.
-access-invite-not-named-remedy = Lege für die Person einen Schlüssel an: muster key create NAME --role viewer
-access-invite-denied = Nur der Besitzer und der Operator, der ihn angelegt hat, können den Operator { $name } einladen.
+access-invite-not-named-remedy = Lege für die Person einen Schlüssel an: muster key create NAME --role household
+access-invite-denied = Nur der Besitzer und der Operator, der den Schlüssel angelegt hat, können { $name } einladen.

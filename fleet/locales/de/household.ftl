@@ -23,7 +23,7 @@ household-shall-i = Ich habe noch nichts geändert. Soll ich { $calls }?
 household-second = { $words } ist eine eigene Bitte, darum habe ich nichts geändert. Sag eins nach dem anderen.
 household-now = Ich habe noch nichts geändert. Soll ich { $words } jetzt ausführen?
 household-unasked = Ich bin nicht sicher, ob du das ändern willst, und habe nichts geändert. Sag es mit anderen Worten.
-household-only-you = Ich kann niemand anderen erinnern, wecken oder anschreiben, darum ist nichts gestellt. Sag „erinnere mich …“ für eine Erinnerung, die hier klingelt.
+household-only-you = Erinnern oder anschreiben kann ich nur eingeladene Personen, in einem eigenen Satz, darum ist nichts gestellt. Sag „erinnere mich …“ für eine Erinnerung, die hier klingelt.
 household-which-items = { $tool ->
     [add_to_list] Was soll auf die Liste?
     [remove_from_list] Was soll von der Liste?

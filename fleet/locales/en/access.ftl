@@ -49,5 +49,5 @@ access-name-taken = The folder already has a { $detail }.
 access-name-taken-remedy = Choose another name.
 access-title-invite = Invite { $name } to sign in
 access-invite-not-named = The key { $name } cannot be invited: it is the owner's, comes from the settings, or can only use models.
-access-invite-not-named-remedy = Create a key for the person: muster key create NAME --role viewer
-access-invite-denied = Only the owner, and the operator who has created it, can invite the operator { $name }.
+access-invite-not-named-remedy = Create a key for the person: muster key create NAME --role household
+access-invite-denied = Only the owner, and the operator who has created the key, can invite { $name }.

@@ -23,7 +23,7 @@ household-shall-i = I have changed nothing yet. Shall I { $calls }?
 household-second = { $words } is a request of its own, so I changed nothing. Say one thing at a time.
 household-now = I have changed nothing yet. Shall I do { $words } now?
 household-unasked = I am not sure that you want this changed, so I changed nothing. Say it in other words.
-household-only-you = I cannot remind, wake or write to somebody else, so nothing is set. Say “remind me …” for a reminder that rings here.
+household-only-you = I can remind or write to only those whom the owner has invited, in a sentence of its own, so nothing is set. Say “remind me …” for a reminder that rings here.
 household-which-items = { $tool ->
     [add_to_list] What shall I put on the list?
     [remove_from_list] What shall I take off the list?

@@ -1,4 +1,5 @@
 import { chat, loadMessages, say } from "../../api/chat.js";
+import { isHousehold } from "../../api/session.js";
 import { div, h, useLayoutEffect, useMemo, useRef } from "../../lib/dom.js";
 import { clock, dotted, visible } from "../../lib/format.js";
 import { useStore } from "../../lib/store.js";
@@ -98,6 +99,9 @@ function current(messages) {
   return messages.filter(message => !isQuiet(message) && !isOver(String(message.meta?.key)));
 }
 
+const examples = () =>
+  isHousehold() ? [t("household-hello.1"), t("household-hello.2")] : [t("hello.1"), t("hello.2")];
+
 export function Messages() {
   const { messages, answers, runs, errors, earlier } = useStore(chat);
   const follow = useFollow();
@@ -121,8 +125,8 @@ export function Messages() {
     isNew &&
       empty(
         "chat",
-        t("hello"),
-        [t("hello.1"), t("hello.2"), t("hello.3")].map(text => button(text, () => say(text))),
+        isHousehold() ? t("household-hello") : t("hello"),
+        [...examples(), t("hello.3")].map(text => button(text, () => say(text))),
       ),
     shown.map(message => h(Message, { key: message.id, message, isLast: message === shown.at(-1) })),
     choices(shown.at(-1)?.meta),

@@ -1,6 +1,6 @@
 import { attach, chat, conversation, draft, interrupt, say, showError } from "../../api/chat.js";
 import { useConversations, useStatus } from "../../api/queries.js";
-import { isOperator, session } from "../../api/session.js";
+import { isHousehold, isOperator, session } from "../../api/session.js";
 import { control, div, h } from "../../lib/dom.js";
 import { dotted, moment, percent } from "../../lib/format.js";
 import { setQuery } from "../../lib/router.js";
@@ -111,7 +111,7 @@ export const ChatPanel = () =>
     "aside",
     { id: "chat", "aria-label": t("chat") },
     h(Conversations, null),
-    h(AgentStatus, null),
+    !isHousehold() && h(AgentStatus, null),
     h(Messages, { key: useStore(conversation) }),
     h(VoicePanel, null),
     h(Composer, null),

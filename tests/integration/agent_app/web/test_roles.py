@@ -78,6 +78,7 @@ ROUTES = {
         GET /api/stick | GET /api/support-bundle | POST /api/enrolment-lines/{}
         GET /api/settings | POST /api/settings/proposals | GET /api/limits
         POST /api/cluster/logs/reveal | POST /api/keys/{}/invitation
+        GET /api/phones | PUT /api/keys/{}/phone
         GET /api/lists | POST /api/lists/items | DELETE /api/lists/items
         PATCH /api/lists/items/{} | DELETE /api/lists/items/{} | GET /api/changes
         POST /api/notifications/test | GET /api/a-route-of-the-future""",

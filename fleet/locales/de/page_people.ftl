@@ -1,0 +1,14 @@
+page-role_household = Haushalt
+page-role-help_household = Hat den Chat, die Listen und den eigenen Tag, aber keinen der Rechner
+page-phone_none = Bekommt Erinnerungen und Nachrichten nur auf der Seite
+page-phone_connected = Bekommt Erinnerungen und Nachrichten auch über { $address }
+page-phone_connect = Handy verbinden
+page-phone_remove = Handy trennen
+page-phone_title = Das Handy von { $name }
+page-phone_help = Installiere auf dem Handy von { $name } eine App für Benachrichtigungen, etwa ntfy, und abonniere ein Thema, dessen Namen niemand errät. Erinnerungen und Nachrichten laufen über diesen Dienst.
+page-phone_address = Benachrichtigungsadresse
+page-phone_test = Testen und speichern
+page-phone_saved = Gespeichert. Eine Testnachricht ist unterwegs.
+page-household-hello = Sag Muster, was du brauchst. Dieser Chat gehört dir.
+page-household-hello_1 = Was steht heute an?
+page-household-hello_2 = Was steht auf der Einkaufsliste?

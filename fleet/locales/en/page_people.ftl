@@ -1,0 +1,14 @@
+page-role_household = Household
+page-role-help_household = Has the chat, the lists and their own day, but none of the computers
+page-phone_none = Gets reminders and messages only on the page
+page-phone_connected = Also gets reminders and messages at { $address }
+page-phone_connect = Connect phone
+page-phone_remove = Disconnect phone
+page-phone_title = The phone of { $name }
+page-phone_help = Install a notification app such as ntfy on the phone of { $name }, and subscribe to a topic with a name that nobody can guess. Reminders and messages pass through that service.
+page-phone_address = Notification address
+page-phone_test = Test and save
+page-phone_saved = Saved. A test message is on its way.
+page-household-hello = Tell Muster what you need. This chat is your own.
+page-household-hello_1 = What's on today?
+page-household-hello_2 = What's on the shopping list?

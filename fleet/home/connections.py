@@ -20,7 +20,7 @@ _LOCK_SECONDS = 10.0
 
 
 class Connection(Frozen):
-    """Its `kind` and `name` identify it. Rooms and every key may use one that is `shared`."""
+    """Its `kind` and `name` identify it. Rooms and household keys may use one that is `shared`."""
 
     kind: str
     name: str

@@ -466,6 +466,7 @@ FILES = (
     StoredFile("logs", Kind.LOG, TEXT, "the logs of Muster's processes"),
     StoredFile("assets", Kind.WORK, ANY, "boot files and the frozen mirror"),
     StoredFile("store", Kind.WORK, ANY, "the last copy of the application store, and its icons"),
+    StoredFile("agent/calendars", Kind.WORK, ANY, "the local copies of calendars"),
     StoredFile("lab", Kind.WORK, ANY, "the laboratory's disks", remedy="repeat"),
     StoredFile("pxe", Kind.WORK, ANY, "the boot servers' working files"),
     StoredFile("prefect/ui", Kind.WORK, ANY, "Prefect's page, copied for each version"),

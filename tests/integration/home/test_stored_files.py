@@ -27,6 +27,7 @@ from agent_app.memory.probe import Package, Probe
 from agent_app.memory.snapshots import Snapshots
 from agent_app.storage.store import Store
 from clients import app_store
+from clients.calendars.copies import Calendars, Copy
 from clients.cluster import backups
 from fleet.applications import job_files, job_secrets, pauses, records, runners, versions
 from fleet.applications.compose import checks
@@ -50,7 +51,7 @@ from fleet.home.ansible_secrets import read_secrets
 from fleet.home.audit import Requester
 from fleet.home.audit_spool import AuditSpool
 from fleet.home.configuration import editable_store
-from fleet.home.connections import read_connections
+from fleet.home.connections import Connection, read_connections
 from fleet.home.keys import Keyring, KeyRole
 from fleet.home.local_keys import ensure_local_keys, ensure_prefect_password
 from fleet.home.pki import authority, browser_ca, encryption, public
@@ -352,6 +353,16 @@ def test_a_damaged_state_of_the_console_gives_no_link(used: Settings, cut: Cut) 
     console_link.write(used.home, console_link.BEFORE_FIRST_SIGN_IN)
     cut()
     assert console_link.ConsoleLink(phase="closed") == console_link.read(used.home)
+
+
+@case("agent/calendars/2c906f035dfb1bd7835171fd93cb4ab2.json")
+def test_a_truncated_copy_of_a_calendar_is_due(used: Settings, file: Path, cut: Cut) -> None:
+    calendars, now = Calendars(used), datetime.now(UTC)
+    family = Connection(kind="calendar", name="Family", url="http://localhost/a.ics")
+    file.write_text(Copy(read_at=now, tried_at=now).model_dump_json())
+    assert not calendars.copy_of(family).is_due(now)
+    cut()
+    assert calendars.copy_of(family).is_due(now)
 
 
 @case("store/listing.json")

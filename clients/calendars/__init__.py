@@ -1,0 +1,1 @@
+"""The household's calendars: download them, list their events, and keep local copies."""

@@ -59,6 +59,7 @@ from agent_app.tools import code_runner, dates, kit_restore, self_update, vision
 from agent_app.tools import memory as memory_tools
 from agent_app.tools import settings as setting_tools
 from agent_app.tools.administration import AdministrationTools
+from agent_app.tools.agenda.tool import AgendaTools
 from agent_app.tools.arithmetic import calculate
 from agent_app.tools.attachments.tool import attachment_tool
 from agent_app.tools.backups import BackupTools
@@ -98,6 +99,7 @@ from agent_app.tools.units import convert_units
 from catalogue.entries import operations
 from catalogue.plans import PLAN_FLOW
 from catalogue.site import own_operations
+from clients.calendars.copies import Calendars
 from clients.cluster.consul import Consul
 from clients.muster_api import MusterApi
 from clients.prefect.client import AsyncPrefect
@@ -332,6 +334,7 @@ async def _start(stack: AsyncExitStack, services: Services, follow_ups: FollowUp
     await stack.enter_async_context(repeating(ringer.ring, 1))
     await stack.enter_async_context(repeating(ringer.send_notifications, 1))
     await stack.enter_async_context(repeating(ringer.notify_people, 1))
+    await stack.enter_async_context(repeating(Calendars(settings).refresh, 10))
     planner = services.pipelines.understanding.planner
     await stack.enter_async_context(repeating(planner.read_ahead, 2))
     await stack.enter_async_context(repeating(services.pipelines.tools.read_ahead, 2))
@@ -397,6 +400,7 @@ def own_tools(services: Services) -> list[Tool]:
             undo.recorded,
             PeopleTools(People(settings), services.reminders, services.lists, api).tools(),
         ),
+        *AgendaTools(services.reminders, Calendars(settings)).tools(),
         *Intercom(settings, services.speakers, redact).tools(),
         *AdministrationTools(
             api, services.snapshots, services.debug, settings, services.hub, services.prefect

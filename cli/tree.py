@@ -53,6 +53,7 @@ _PLACES = {
     "settings": "commands.settings.app",
     "limit": "commands.limit.app",
     "room": "commands.room.app",
+    "calendar": "commands.calendar.app",
     "env": "commands.env.env",
     "doctor": "commands.doctor.doctor",
     "lab": "commands.lab.app",

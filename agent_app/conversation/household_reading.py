@@ -2,6 +2,7 @@
 
 from agent_app.conversation.admission import may_be_an_errand, mood_of
 from agent_app.conversation.big_model import REPEATS
+from agent_app.conversation.calendar_reading import asked_event, dates_of, read_only
 from agent_app.conversation.checks import firm_command
 from agent_app.conversation.decision import Candidate, Source
 from agent_app.conversation.dialogue.moves import Move
@@ -9,7 +10,7 @@ from agent_app.conversation.dialogue.thread import LIFETIME
 from agent_app.conversation.household import CLASSIFIED
 from agent_app.conversation.sentence import Sentence, once
 from agent_app.conversation.topics import topic_of
-from agent_app.household.reading import Before
+from agent_app.household.reading import Before, Reading
 from agent_app.intents.results import Match, Plan
 from agent_app.memory.wording import asks_when_last, asks_who_has
 from agent_app.records import Role
@@ -30,8 +31,14 @@ async def read_household(sentence: Sentence) -> Candidate | None:
         owner=owner_of(turn.role, turn.requester),
         machines=sentence.site.machines,
     )
-    if reading is None:
-        return None
+    if event := await asked_event(sentence, reading):
+        return await _about_an_event(event.calls[0], sentence)
+    reading = await read_only(sentence, reading) or reading
+    return await _candidate_of(reading, sentence) if reading else None
+
+
+async def _candidate_of(reading: Reading, sentence: Sentence) -> Candidate | None:
+    turn = sentence.turn
     if not reading.calls:
         return Candidate(Source.HOUSEHOLD, move=Move(text=reading.question))
     first, move = reading.calls[0], Move(Plan(steps=reading.calls), reading.question)
@@ -64,6 +71,17 @@ async def read_memory(sentence: Sentence) -> Candidate | None:
         return await recollected(sentence)
     answer = await sentence.sources.recollection.follow_up(sentence.text, sentence.turn.caller)
     return _as_candidate(answer, sentence) if answer else None
+
+
+async def _about_an_event(call: Match, sentence: Sentence) -> Candidate:
+    """A fact may answer too: the party in the calendar need not be on the birthday."""
+    recollection, caller = sentence.sources.recollection, sentence.turn.caller
+    if "day" in call.arguments or not (told := await recollection.told_of(sentence.text, caller)):
+        move = Move(Plan(steps=(call,)))
+        return Candidate(Source.HOUSEHOLD, call, move=move, meta={"tool": call.tool})
+    text = f"{await dates_of(sentence, call.arguments['about'])}\n\n{told}"
+    meta = {"intent": RECALLED, "untrusted": True}
+    return Candidate(Source.STORES, move=Move(text=text), meta=meta)
 
 
 def _as_candidate(answer: Answer, sentence: Sentence) -> Candidate:

@@ -1,6 +1,6 @@
 """The wording of the tools' answers and questions, as Markdown. Pure."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from datetime import datetime, time, timedelta
 from itertools import groupby
@@ -19,10 +19,11 @@ from fleet.base.times.wording import describe_moment
 
 @dataclass(frozen=True)
 class Answers:
-    """`now` is in the site's zone."""
+    """`now` is in the site's zone. With `has_calendar`, "nothing" covers its events too."""
 
     now: datetime
     language: str
+    has_calendar: bool = False
 
     def say(self, key: str, **values: object) -> str:
         return translate(key, self.language, **values)
@@ -49,6 +50,8 @@ class Answers:
 
     def unknown(self, similar: Sequence[Reminder]) -> str:
         """That no reminder has the answer, and those that mention a part of the question."""
+        if self.has_calendar and not similar:
+            return self.say("calendar-unknown-event")
         heading = self.say("reminder-agenda-unknown", similar=len(similar))
         return f"{heading}\n{self.lines(similar)}".strip()
 
@@ -66,34 +69,49 @@ class Answers:
         said = self.about(key, reminder, rings)
         return f"{said}\n{self.about('reminder-stays', reminder)}" if reminder.due_at else said
 
-    def plan(self, found: Sequence[Occurrence], period: Period) -> str:
-        """A paragraph for each day, with a line for each reminder and all its times on that day."""
-        if period.end <= self.now and not found:
-            return self.say("reminder-agenda-past")
-        if not found:
-            first, last = max(period.start, self.now), period.end - timedelta(seconds=1)
-            key = "reminder-agenda-" + ("free-day" if first.date() >= last.date() else "free-days")
-            is_part = not period.start.time() == period.end.time() == time.min
-            return self.say(
-                "reminder-agenda-free-hours" if is_part else key,
-                first=self._day(first),
-                last=self._day(last),
-                start=f"{period.start:%H:%M}",
-                end=f"{period.end:%H:%M}",
-            )
-        days = groupby(found, key=lambda each: each.at.date())
-        return "\n\n".join(self._plan_of_a_day([*own]) for _, own in days)
+    def plan(
+        self,
+        found: Sequence[Occurrence],
+        period: Period,
+        events: Sequence[tuple[datetime, str]] = (),
+    ) -> str:
+        """A paragraph for each day, with a line for each reminder and all its times on that day.
 
-    def _plan_of_a_day(self, found: Sequence[Occurrence]) -> str:
-        lines = [self.say("reminder-agenda-day", day=self._day(found[0].at))]
+        `events` are further lines, each with the time that places it.
+        """
+        rings = groupby(found, key=lambda each: each.at.date())
+        lines = [*events, *(each for _, own in rings for each in self._lines_of_a_day([*own]))]
+        lines.sort(key=lambda each: each[0])
+        days = [[*own] for _, own in groupby(lines, key=lambda each: each[0].date())]
+        paragraphs = (
+            [self.say("reminder-agenda-day", day=self.day(own[0][0])), *(text for _, text in own)]
+            for own in days
+        )
+        return "\n\n".join(map("\n- ".join, paragraphs)) or self._free(period)
+
+    def _free(self, period: Period) -> str:
+        prefix = "calendar" if self.has_calendar else "reminder-agenda"
+        if period.end <= self.now:
+            return self.say(f"{prefix}-past")
+        first, last = max(period.start, self.now), period.end - timedelta(seconds=1)
+        kind = "day" if first.date() >= last.date() else "days"
+        is_part = not period.start.time() == period.end.time() == time.min
+        return self.say(
+            f"{prefix}-free-{'hours' if is_part else kind}",
+            first=self.day(first),
+            last=self.day(last),
+            start=f"{period.start:%H:%M}",
+            end=f"{period.end:%H:%M}",
+        )
+
+    def _lines_of_a_day(self, found: Sequence[Occurrence]) -> Iterator[tuple[datetime, str]]:
         for reminder in dict.fromkeys(each.reminder for each in found):
-            times = [f"{each.at:%H:%M}" for each in found if each.reminder == reminder]
+            rings = [each.at for each in found if each.reminder == reminder]
             shown = for_chat(reminder)
             what = (reminder.kind == "reminder" and shown.text) or title(shown, self.language)
-            lines.append(f"- {join_and(times, self.language)}: {what}")
-        return "\n".join(lines)
+            yield rings[0], f"{join_and([f'{at:%H:%M}' for at in rings], self.language)}: {what}"
 
-    def _day(self, at: datetime) -> str:
+    def day(self, at: datetime) -> str:
         which = {0: "today", 1: "tomorrow"}.get((at.date() - self.now.date()).days, "other")
         day = format_date(at, "full", self.say("when-locale"))
         return self.say("reminder-day", which=which, day=day)

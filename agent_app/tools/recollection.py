@@ -100,6 +100,13 @@ class Recollection:
                 return None
         return Answer(quotes.unknown(related, caller.language), RECALLED if related else UNKNOWN)
 
+    async def told_of(self, text: str, caller: Caller) -> str:
+        """The facts and remarks that answer a question; "" if none does."""
+        if (asked := question_in(text)) is None:
+            return ""
+        answers, _ = _sifted(asked, await self._told(text, caller))
+        return quotes.recalled(answers, caller.language) if answers else ""
+
     async def follow_up(self, text: str, caller: Caller) -> Answer | None:
         """The call for a statement that clearly corrects, withdraws or supplies the last answer."""
         last = await self.memory.remarks.last_turn(caller)
@@ -166,7 +173,7 @@ class Recollection:
         language, now = caller.language, self.reminders.now()
         reminders = await self.reminders.listing(owner_of(caller.role, caller.requester))
         found = [Quote(each.text, line(for_chat(each), now, language)) for each in reminders]
-        if caller.role is KeyRole.OPERATOR or caller.room:
+        if caller.is_of_the_house:
             for name, items in (await self.lists.all()).items():
                 title = name.title(language)
                 for item in items:

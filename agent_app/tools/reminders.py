@@ -15,7 +15,7 @@ from agent_app.errors import ToolRefused, translated
 from agent_app.markdown_text import literal
 from agent_app.records import Caller, ToolResult
 from agent_app.reminders import changes, names
-from agent_app.reminders.agenda import occurrences, period_in
+from agent_app.reminders.agenda import occurrences
 from agent_app.reminders.answers import Answers
 from agent_app.reminders.book import Change, Reminders, owner_of, sent_by
 from agent_app.reminders.names import Meant
@@ -87,24 +87,6 @@ class ReminderTools(ToolSet):
         if day and any(e.rule for e in found) and (period := read_period(day, answers.now)):
             return _listing(answers.plan(occurrences(found, period, answers.now), period), found)
         return _listing(answers.lines(found) or answers.none_of(own), found)
-
-    @tool(takes({"day": _WHEN, "about": _WHICH}))
-    async def agenda(self, given: Arguments, caller: Caller) -> ToolResult:
-        """What is on today, on a day or in a week; or when the event that it is `about` is."""
-        own, answers = await self._own(caller), self._answers(caller)
-        day, about = given.get("day", "").strip(), given.get("about", "").strip()
-        named = names.named(about, own, answers.now)
-        if about and not named:
-            return ToolResult(ok=False, text=answers.unknown(names.mentioning(about, own)))
-        if about and not day:
-            return _listing(answers.lines(named), named)
-        if (period := period_in(day, answers.now)) is None:
-            raise _Asking(
-                answers.say("reminder-agenda-unclear", text=literal(day[:80])), asks="day"
-            )
-        found = occurrences(named, period, answers.now)
-        rings = [{"at": at.isoformat(), "id": each.id, "text": each.text} for at, each in found]
-        return ToolResult(ok=True, text=answers.plan(found, period), data={"occurrences": rings})
 
     @tool(takes(_CHANGE))
     async def change_reminder(self, given: Arguments, caller: Caller) -> ToolResult:

@@ -6,6 +6,7 @@ import { h } from "../lib/dom.js";
 import { t } from "../lib/texts.js";
 import { Memory, Snapshots } from "./memory.js";
 import { Backup } from "./settings_backup.js";
+import { Calendars } from "./settings_calendars.js";
 import { Keys } from "./settings_keys.js";
 import { Limits } from "./settings_limits.js";
 import { Notifications } from "./settings_notifications.js";
@@ -13,9 +14,12 @@ import { Update } from "./settings_update.js";
 
 const General = () => h(SettingsForm, { section: "general", title: t("settings.general") });
 
+const Connections = () => [h(Calendars, null)];
+
 const TABS = {
   general: General,
   notifications: Notifications,
+  connections: Connections,
   limits: Limits,
   backup: Backup,
   memory: Memory,

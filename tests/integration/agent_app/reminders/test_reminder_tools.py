@@ -19,8 +19,11 @@ from agent_app.reminders.book import Reminders
 from agent_app.reminders.reminder import Reminder
 from agent_app.reminders.sentences import answer_to
 from agent_app.storage.store import Store
+from agent_app.tools.agenda.tool import AgendaTools
 from agent_app.tools.reminders import ReminderTools
+from clients.calendars.copies import Calendars
 from fleet.home.keys import KeyRole
+from fleet.home.settings import Settings
 
 BERLIN = ZoneInfo("Europe/Berlin")
 
@@ -28,10 +31,12 @@ BERLIN = ZoneInfo("Europe/Berlin")
 class Owner:
     """Calls the tools, and answers their questions."""
 
-    def __init__(self, store: Store) -> None:
+    def __init__(self, store: Store, home: Path) -> None:
         self.now = datetime(2027, 1, 4, 14, 0, tzinfo=BERLIN)
         self.book = Reminders(store, Hub(), lambda: self.now)
-        self.tools = {each.name: each for each in ReminderTools(self.book).tools()}
+        agenda = AgendaTools(self.book, Calendars(Settings(home=home)))
+        tools = [*ReminderTools(self.book).tools(), *agenda.tools()]
+        self.tools = {each.name: each for each in tools}
         self.caller = Caller(conversation="main", turn="1", requester="me", role=KeyRole.OPERATOR)
         self.last: dict[str, Any] = {}
 
@@ -65,7 +70,7 @@ class Owner:
 @pytest.fixture
 def owner(tmp_path: Path) -> Iterator[Owner]:
     with closing(Store(tmp_path / "agent.db")) as store:
-        yield Owner(store)
+        yield Owner(store, tmp_path)
 
 
 def rows(table: str) -> list[list[str]]:

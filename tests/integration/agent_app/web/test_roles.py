@@ -42,7 +42,7 @@ ROUTES = {
         GET /api/cluster/templates | GET /api/models | GET /api/models/plan | GET /api/runs
         GET /api/runs/{} | GET /api/schedules | GET /api/todo | GET /api/tools | POST /api/tools/{}
         GET /api/models/machines | GET /api/models/machines/{} | GET /api/models/served
-        GET /api/models/offer | GET /api/rooms
+        GET /api/models/offer | GET /api/rooms | GET /api/agenda
         GET /api/manual | GET /api/manual/{} | GET /api/manual-search | GET /api/operations
         POST /api/chat | GET /api/conversations | GET /api/conversation-summaries
         GET /api/conversations/{}/messages | POST /api/conversations/{}/interrupt
@@ -67,7 +67,8 @@ ROUTES = {
         GET /api/job-files/attachment
         POST /api/job-files/text | POST /api/job-files/variables | POST /api/job-files/plan
         GET /api/first-steps | GET /api/app-address | GET /api/audit | POST /api/backups/kit-kept
-        GET /api/prefect
+        GET /api/prefect | GET /api/calendars | POST /api/calendars | POST /api/calendars/refresh
+        PATCH /api/calendars/{} | DELETE /api/calendars/{}
         GET /api/console | POST /api/console/link | POST /api/console/consent | POST /api/time-zone
         POST /api/backups/refresh | POST /api/recovery-kit/{} | GET /api/backups/{}/files
         POST /api/model-servers | POST /api/model-servers/test | DELETE /api/model-servers/{}

@@ -1,0 +1,106 @@
+"""What a connected calendar adds to the household's reading of a turn."""
+
+import asyncio
+
+from agent_app.conversation.sentence import Sentence
+from agent_app.household.reading import Reading, Waiting, call_of
+from agent_app.household.vocabulary import has
+from agent_app.markdown_text import literal
+from agent_app.memory.wording import question_in
+from agent_app.reminders import names
+from agent_app.reminders.answers import Answers
+from agent_app.reminders.book import owner_of
+from agent_app.tools.agenda import wording
+from agent_app.tools.agenda.diary import Diary, diary_of
+from agent_app.tools.agenda.search import asks_for_the_next, events_named, has_word
+from agent_app.tools.agenda.wishes import event_to_add, parted
+from clients.calendars.copies import Calendars
+from fleet.base.messages import fold, translate
+from fleet.base.times.finding import find
+from fleet.base.times.periods import read_period
+
+_LONGEST = 300
+_CHANGES = frozenset({"cancel_reminder", "change_reminder", "skip_reminder"})
+
+
+async def asked_event(sentence: Sentence, reading: Reading | None) -> Reading | None:
+    """The call for "when is the dentist?", if an event has that name."""
+    text = sentence.text
+    is_open = reading is None or [call.tool for call in reading.calls] == ["agenda"]
+    if not (is_open and _may_be_about_an_event(sentence)):
+        return None
+    is_when = has_word(text, "when") and (question_in(text) or text.rstrip().endswith("?"))
+    if not (is_when or (reading and asks_for_the_next(text))):
+        return None
+    diary = await _diary(sentence)
+    if not diary.copies:
+        return None
+    arguments = await asyncio.to_thread(_search_in, text, diary)
+    return Reading((call_of("agenda", sentence.language, **arguments),)) if arguments else None
+
+
+async def dates_of(sentence: Sentence, about: str) -> str:
+    """When the events are that `asked_event` has found, as untrusted Markdown."""
+    diary = await _diary(sentence)
+    events = await asyncio.to_thread(events_named, about, diary)
+    answers = Answers(diary.now, diary.language)
+    return diary.noted(wording.dates(events, answers, is_past=has_word(about, "past")))
+
+
+async def read_only(sentence: Sentence, reading: Reading | None) -> Reading | None:
+    """Muster's answer to a wish to add, move or delete an event; None for any other turn."""
+    text, language = sentence.text, sentence.language
+    tools = {call.tool for call in reading.calls} if reading else set()
+    if has_word(text, "reminders") or len(tools) > 1 or not _may_be_about_an_event(sentence):
+        return None
+    is_adding = tools <= {"set_reminder", "agenda"} and event_to_add(text) is not None
+    is_changing = tools <= _CHANGES if reading else has_word(text, "changing")
+    if not (is_adding or is_changing) or not (diary := await _diary(sentence)).is_connected:
+        return None
+    if is_adding:
+        return _offer(text, language)
+    which = reading.calls[0].arguments.get("which", "") if tools and reading else ""
+    is_event = await _is_only_an_event(sentence, which or find(text, language).rest, diary)
+    return Reading((), translate("calendar-read-only", language)) if is_event else None
+
+
+def _offer(text: str, language: str) -> Reading:
+    """A reminder for the event, which waits for a yes; without a clear time, how to ask for one."""
+    if not (found := parted(event_to_add(text) or "", language)):
+        return Reading((), translate("calendar-no-adding", language))
+    what, when = found
+    call = call_of("set_reminder", language, when=when, text=what)
+    offer = translate("calendar-offer", language, what=literal(f"{what}, {when}"))
+    return Reading((call,)).asking(Waiting.YES, offer)
+
+
+async def _is_only_an_event(sentence: Sentence, which: str, diary: Diary) -> bool:
+    turn = sentence.turn
+    own = await sentence.sources.recollection.reminders.listing(owner_of(turn.role, turn.requester))
+    if "#" in which or asks_for_the_next(which) or names.named(which, own, diary.now):
+        return False
+    return bool(await asyncio.to_thread(events_named, which, diary))
+
+
+def _search_in(text: str, diary: Diary) -> dict[str, str] | None:
+    """The arguments of `agenda`. A word such as "Christmas" may be a day or part of the title."""
+    if events_named(text, diary):
+        return {"about": text}
+    found = find(text, diary.language)
+    is_day = found.when and read_period(found.when, diary.now)
+    is_named = is_day and events_named(found.rest, diary)
+    return {"about": found.rest, "day": found.when} if is_named else None
+
+
+def _may_be_about_an_event(sentence: Sentence) -> bool:
+    """An invitation called "backup" must not answer a question about the machines."""
+    text = sentence.text
+    if len(text) > _LONGEST or has(fold(text), "fleet"):
+        return False
+    return not sentence.sources.matcher.machine_in(text, sentence.site.machines)
+
+
+async def _diary(sentence: Sentence) -> Diary:
+    sources = sentence.sources
+    calendars, now = Calendars(sources.gate.settings), sources.recollection.reminders.now()
+    return await diary_of(calendars, sentence.turn.caller, now)

@@ -1,0 +1,1 @@
+"""The day's plan: the calendars' events and the reminders together."""

@@ -22,6 +22,8 @@ PARSER_SECONDS, PARSER_MEMORY = 120, 768 << 20
 _JSON_BYTES = 13 * MOST_CHARACTERS
 _OFFICE = (b"\xd0\xcf\x11\xe0", b"{\\rtf")
 _BY_SUFFIX = {".pdf": "pdf", ".eml": "mail"}
+# A search for "office" must find the word when it is printed with one glyph for "ffi".
+_LIGATURES = {code: unicodedata.normalize("NFKC", chr(code)) for code in range(0xFB00, 0xFB07)}
 
 Cause = str
 """Why a file has no text: the end of a message's key in attachments.ftl."""
@@ -89,22 +91,18 @@ async def _extract(name: str, data: bytes, socket: Path | None) -> Document | Ca
 
 
 def _from_text(name: str, data: bytes) -> Document | Cause:
-    import chardet  # noqa: PLC0415 - seldom needed
+    from agent_app.documents.parsers.text import decoded  # noqa: PLC0415 - seldom needed
 
     if data.startswith(_OFFICE):
         return "office"
-    data = data[: 4 * MOST_CHARACTERS + 8]
-    # Without the code pages of DOS and old Macs, which a short Western text is mistaken for.
-    era = chardet.EncodingEra.MODERN_WEB
-    found = chardet.detect(data, encoding_era=era, prefer_superset=True, max_bytes=len(data) + 1)
-    if found["encoding"] is None:
+    if (text := decoded(data[: 4 * MOST_CHARACTERS + 8])) is None:
         return "binary"
-    text = data.decode(found["encoding"], "replace")
     if len(text) > MOST_CHARACTERS:
         return "too-long"
     return Document(name, (text,)) if (text := _tidy(text)) else "empty"
 
 
 def _tidy(text: str) -> str:
-    lines = unicodedata.normalize("NFC", plain(text.replace("\f", "\n"))).split("\n")
+    text = plain(text.replace("\f", "\n")).translate(_LIGATURES)
+    lines = unicodedata.normalize("NFC", text).split("\n")
     return "\n".join(line.rstrip() for line in lines).strip("\n")

@@ -58,5 +58,5 @@ async def _run_here(png: bytes, limit: int, search_path: str | None) -> Ended:
 def _not_installed() -> SetupFailed:
     return SetupFailed(
         "tesseract is not installed, so text in pictures cannot be read.",
-        remedy="Install it: apt-get install tesseract-ocr",
+        remedy="Install it: apt-get install tesseract-ocr tesseract-ocr-deu",
     )

@@ -59,7 +59,7 @@ def _others(part: Any, body: Any, *, is_alternative: bool = False) -> Iterator[A
 
 
 def _text(part: Any) -> str:
-    text = part.get_payload(decode=True).decode(part.get_content_charset("utf-8"), "replace")
+    text = _decoded(part.get_payload(decode=True), part.get_content_charset(""))
     if part.get_content_subtype() != "html":
         return text
     page = _Html()
@@ -67,6 +67,16 @@ def _text(part: Any) -> str:
     page.close()
     lines = (" ".join(line.split()).strip("| ") for line in "".join(page.pieces).split("\n"))
     return "\n".join(filter(None, lines))
+
+
+def _decoded(data: bytes, charset: str) -> str:
+    """Mail programs leave the charset out, misname it, and call Windows-1252 Latin-1."""
+    try:
+        return data.decode("cp1252" if charset == "iso-8859-1" else charset)
+    except LookupError, ValueError:
+        from agent_app.documents.parsers.text import decoded  # noqa: PLC0415 - slow to import
+
+        return decoded(data) or ""
 
 
 class _Html(HTMLParser):

@@ -49,6 +49,9 @@ def run(command: list[str], data: bytes) -> bytes:
         )
     except FileNotFoundError:
         raise Unreadable("no-ocr") from None
+    # Without its German data, tesseract would carry on and misread every umlaut.
+    if b"Failed loading language" in ended.stderr:
+        raise Unreadable("no-ocr")
     if ended.returncode:
         raise Unreadable("too-complex" if ended.returncode < 0 else "damaged")
     return ended.stdout

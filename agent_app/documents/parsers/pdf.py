@@ -3,6 +3,7 @@
 import io
 import logging
 from collections.abc import Iterator, Sequence
+from contextlib import suppress
 from functools import partial
 from typing import Any
 
@@ -10,6 +11,7 @@ from pypdf import PageObject, PdfReader, errors, mult
 
 from agent_app.documents.parsers.ocr import LONGEST_SIDE, recognise, run
 from agent_app.documents.parsers.pages import MOST_CHARACTERS, MOST_PAGES, Page, Unreadable
+from agent_app.documents.parsers.rows import has_lone_values, with_rows
 
 # A scanning app stamps its name on a page that is otherwise a picture.
 _STAMP_CHARACTERS = 80
@@ -57,6 +59,10 @@ def _read(page: PageObject) -> tuple[str, bool]:
         is_scan = len(text) < _STAMP_CHARACTERS and len(page.images) > 0
     else:
         is_scan = bool((drawn := page.get_contents()) is not None and drawn.get_data().strip())
+    if has_lone_values(text):
+        # The layout mode fails on some fonts, and the text is complete without it.
+        with suppress(Exception):
+            text = with_rows(text, page.extract_text(extraction_mode="layout"))
     return "\n".join([text, *_fields(page, printed)]), is_scan
 
 

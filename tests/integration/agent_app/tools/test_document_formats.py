@@ -4,6 +4,7 @@ import asyncio
 import io
 import zipfile
 from email.message import EmailMessage
+from pathlib import Path
 
 import docx
 import pytest
@@ -14,6 +15,8 @@ from pypdf import PdfWriter
 from pypdf.generic import DictionaryObject, NameObject, RectangleObject, TextStringObject
 
 from agent_app.documents import isolation
+from agent_app.documents.parsers import ocr
+from agent_app.documents.parsers.pages import Unreadable
 from agent_app.documents.reading import Document, read_file
 from agent_app.errors import ToolRefused
 from tests.support.documents import pdf, shown
@@ -68,6 +71,17 @@ def test_a_scan_among_pages_of_text_is_read_even_upside_down() -> None:
     assert BILL.split() == found.pages[1].split()
 
 
+@pytest.mark.parametrize("variable", ["PATH", "TESSDATA_PREFIX"])
+def test_missing_ocr_or_german_data_is_reported(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, variable: str
+) -> None:
+    english = next(Path("/usr/share/tesseract-ocr").glob("*/tessdata/eng.traineddata"))
+    (tmp_path / english.name).symlink_to(english)
+    monkeypatch.setattr(ocr, "_ENVIRONMENT", ocr._ENVIRONMENT | {variable: str(tmp_path)})
+    with pytest.raises(Unreadable, match="no-ocr"):
+        ocr.recognise(saved(paper(), "PNG"))
+
+
 def test_a_form_gives_its_values_with_the_printed_labels() -> None:
     printed = b"BT /F 10 Tf 20 700 Td (Monthly fee:) Tj ET BT /F 10 Tf 120 650 Td (Swimming) Tj ET"
     writer = PdfWriter(clone_from=io.BytesIO(pdf(printed)))
@@ -84,6 +98,47 @@ def test_a_form_gives_its_values_with_the_printed_labels() -> None:
         writer.add_annotation(0, widget)
     expected = ["Monthly fee: 27 €", "[x] Swimming", "[ ] Tennis", "Member: Jörg"]
     assert expected == read("form.pdf", written(writer)).pages[0].splitlines()[2:]
+
+
+def placed(*pieces: tuple[int, int, str]) -> bytes:
+    """A PDF that draws these texts in this order, each at its x and y."""
+    drawn = (b"BT /F 10 Tf %d %d Td (%s) Tj ET " % (x, y, text.encode()) for x, y, text in pieces)
+    return pdf(b"".join(drawn))
+
+
+def test_amounts_that_are_drawn_last_stand_beside_their_labels() -> None:
+    labels = (20, 700, "Water"), (20, 680, "Sewage"), (20, 660, "Total"), (20, 640, "Thank you.")
+    amounts = (400, 660, "36.00"), (400, 680, "18.00"), (400, 700, "18.00")
+    expected = "Water | 18.00\nSewage | 18.00\nTotal | 36.00\nThank you."
+    assert (expected,) == read("a.pdf", placed(*labels, *amounts)).pages
+
+
+def test_two_columns_of_prose_are_not_interleaved() -> None:
+    left = ["Cover", "We pay for a stolen bicycle up to", "1,250 euros."]
+    right = ["Notice", "You may end this policy until", "31 March 2027."]
+    columns = ((20, left), (320, right))
+    pieces = [(x, 700 - 14 * n, line) for x, lines in columns for n, line in enumerate(lines)]
+    assert left + right == read("a.pdf", placed(*pieces)).pages[0].splitlines()
+
+
+def test_ligatures_become_letters() -> None:
+    assert ("Office: five flats, 96 m²",) == read("a", "Oﬃce: ﬁve ﬂats, 96 m²".encode()).pages
+
+
+@pytest.mark.parametrize("encoding", ["cp1252", "iso8859-15", "cp858", "mac-roman"])
+def test_a_spreadsheet_of_windows_dos_or_a_mac_keeps_its_umlauts(encoding: str) -> None:
+    table = "Datum;Händler;Betrag\n02.01.2027;Bäckerei Süß;4,80 €\n05.01.2027;Getränke Groß;31,20 €"
+    assert (table,) == read("a.csv", table.encode(encoding)).pages
+
+
+@pytest.mark.parametrize(
+    ("charset", "encoding"),
+    [("iso-8859-1", "cp1252"), ("us-ascii", "utf-8"), ("unknown-8bit", "cp1252"), ("", "cp1252")],
+)
+def test_a_mail_that_misnames_its_charset_is_read(charset: str, encoding: str) -> None:
+    body = "Die Gebühr für März beträgt 27 €."
+    mail = f'Content-Type: text/plain; charset="{charset}"\n\n{body}'
+    assert (body,) == read("a.eml", mail.encode(encoding)).pages
 
 
 def test_a_word_file_gives_tables_letterhead_and_changes_by_page() -> None:

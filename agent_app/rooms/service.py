@@ -11,6 +11,7 @@ from collections import deque
 from functools import cache
 
 from clients.muster_api import MusterApi
+from clients.ssh.room_devices import RoomDevices
 from clients.ssh.sound import SoundCards, SoundFailed
 from clients.voice.connection import Endpoint
 from clients.voice.probe import require_wake_word
@@ -87,7 +88,7 @@ class RoomService:
             log.info("%s: %s %s", room.name, state, reason)
 
     async def _serve(self, room: Room) -> None:
-        """Each attempt looks the machine up and opens its cards by name: either may have moved."""
+        """Each attempt looks the machine and its cards up: either may have moved."""
         try:
             await asyncio.to_thread(_require_wake_word)
         except MusterError as error:
@@ -111,7 +112,9 @@ class RoomService:
 
     async def _attempt(self, room: Room) -> None:
         """A failed card ends the call too, so that reminders become notifications instead."""
-        cards = SoundCards(self._settings, await self._host(room))
+        host = await self._host(room)
+        room = await asyncio.to_thread(RoomDevices(self._settings, host).located, room)
+        cards = SoundCards(self._settings, host)
         jobs = cards.record(room.capture), cards.keep_playing(room.playback)
         tasks = [*map(asyncio.create_task, jobs), asyncio.create_task(self._converse(room, cards))]
         try:

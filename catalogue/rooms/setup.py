@@ -1,7 +1,7 @@
 """Rooms in which Muster listens and speaks, through a PC's microphone and speaker."""
 # ruff: noqa: PLC0415 - these are slow to import
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from datetime import time
 from typing import TYPE_CHECKING, Annotated, Any, Literal
@@ -20,6 +20,7 @@ if TYPE_CHECKING:
 _CLOCK = r"([01]?\d|2[0-3])(:[0-5]\d)?"
 _CARD = r"[\w-]{1,32}(,DEV=[0-9]{1,2})?"
 _CARD_RULE = "Give a card's name from `arecord -l` or `aplay -l`, NAME,DEV=N, or default."
+_FIRMWARE = "firmware-sof-signed"
 _RELEASE_SECONDS = 15
 _LEVELS = {"high": 99, "good": 3, "low": 1, "none": 0}
 
@@ -74,21 +75,16 @@ def add_room(
             raise refusal("room-machine-taken", room=other.name)
     require_wake_word()
     lines = [Text("room-will-add", machine=host.name if host else "none")]
+    if host:
+        lines.append(Text("room-will-firmware"))
+    lines.append(Text("room-will-take-sound", room=room))
     if before.camera:
         lines.append(Text("room-will-camera", value="on"))
     actor = yield Change(paragraphs(lines), pins={"machine": host.name} if host else {})
     if host:
         actor.install(host, ["alsa-utils", "fswebcam"] if before.camera else ["alsa-utils"])
-    devices, notes = RoomDevices(settings, host), dict[str, str]()
-    chosen: dict[str, Any] = {"machine": host and host.id} | (
-        {"language": language} if language else {}
-    )
-    for field, given in (("capture", microphone), ("playback", speaker)):
-        found = actor.step(f"find the {field} cards", lambda f=field: devices.cards(f.title()))
-        chosen[field] = given or (found[0].card if found else rooms.DEFAULT_CARD)
-        if others := [f"{x.card} ({x.title})" for x in found if x.card != chosen[field]]:
-            notes[f"room-other-{field}"] = ", ".join(others)
-    notes = _try(actor, devices, before.model_copy(update=chosen)) | notes
+    chosen, notes = _choose(actor, RoomDevices(settings, host), before, microphone, speaker)
+    chosen |= {"machine": host and host.id} | ({"language": language} if language else {})
     with rooms.editing(settings) as stored:
         stored[room] = stored.get(room, before).model_copy(update=chosen)
     wake_word = before.wake_word.replace("_", " ").title()
@@ -101,7 +97,7 @@ def test_room(cluster: Cluster, room: Name) -> ClusterSteps:
     found = _named(cluster.settings, room)
     devices = _devices(cluster, found)
     actor = yield Change(Text("room-will-test"))
-    return actor.result(room, "room-tested", notes=_try(actor, devices, found))
+    return actor.result(room, "room-tested", notes=_try(actor, devices, devices.located(found))[1])
 
 
 @operation("room set", asks=True, by_hand=True, can_wait=False)
@@ -173,11 +169,53 @@ def remove_room(state: State, room: Name) -> StateSteps:
     return actor.result(room, "room-removed")
 
 
-def _try(actor: ClusterActor, devices: RoomDevices, room: Room) -> dict[str, str]:
-    """Try both cards, and return the result's notes. A muted room is not listened to."""
+def _choose(
+    actor: ClusterActor, devices: RoomDevices, room: Room, microphone: str, speaker: str
+) -> tuple[dict[str, Any], dict[str, str]]:
+    """Find and try the cards. Returns the room's fields for them, and the result's notes."""
+    from fleet.rooms.records import DEFAULT_CARD
+    from fleet.rooms.sound_cards import worth_trying
+
+    found = {
+        field: actor.step(f"find the {field} cards", lambda f=field: devices.cards(f.title()))
+        for field in ("capture", "playback")
+    }
+    if not all(found.values()) and devices.needs_firmware():
+        if devices.machine:
+            actor.install(devices.machine, [_FIRMWARE])
+        name = devices.machine.name if devices.machine else "none"
+        raise refusal("room-firmware", machine=name, package=_FIRMWARE)
+    first, *spares = (
+        [microphone] if microphone else worth_trying(found["capture"]) or [DEFAULT_CARD]
+    )
+    speaker = speaker or next((each.card for each in found["playback"]), DEFAULT_CARD)
+    trial = room.model_copy(update={"capture": first, "playback": speaker})
+    microphone, notes = _try(actor, devices, trial, spares)
+    chosen: dict[str, Any] = {}
+    attached = devices.attached()
+    for field, card in (("capture", microphone), ("playback", speaker)):
+        chosen |= {field: card, f"{field}_identity": attached.get(card.partition(",")[0])}
+        if others := [f"{x.card} ({x.title})" for x in found[field] if x.card != card]:
+            notes[f"room-other-{field}"] = ", ".join(others)
+    if {microphone, speaker} != {DEFAULT_CARD} and devices.has_sound_server():
+        notes["room-desktop"] = room.name
+    return chosen, notes
+
+
+def _try(
+    actor: ClusterActor, devices: RoomDevices, room: Room, spares: Sequence[str] = ()
+) -> tuple[str, dict[str, str]]:
+    """Try both cards. Returns the microphone and the result's notes.
+
+    One of the `spares` replaces a microphone that delivers pure silence. A muted room is not
+    listened to.
+    """
+    levels: dict[str, int] = {}
+    microphones = (room.capture, *spares)
 
     def unmute() -> list[str]:
-        return devices.unmute(room.playback, "Playback") + devices.unmute(room.capture, "Capture")
+        captures = [name for card in microphones for name in devices.unmute(card, "Capture")]
+        return devices.unmute(room.playback, "Playback") + captures
 
     with _released(devices.settings, room.name):
         unmuted = actor.step("unmute", unmute)
@@ -185,10 +223,14 @@ def _try(actor: ClusterActor, devices: RoomDevices, room: Room) -> dict[str, str
         actor.step("play a sound", lambda: devices.play(room.playback, (523, 659, 784), 0.35))
         notes["room-played"] = room.playback
         if room.muted:
-            return notes | {"room-is-muted": room.name}
-        level = actor.step("listen: say something now", lambda: devices.level(room.capture))
+            return room.capture, notes | {"room-is-muted": room.name}
+        for card in microphones:
+            levels[card] = actor.step("listen: say something now", lambda c=card: devices.level(c))
+            if levels[card]:
+                break
+    card, level = max(levels.items(), key=lambda each: each[1])
     verdict = next(name for name, least in _LEVELS.items() if level >= least)
-    return notes | {"room-level": f"{room.capture}: {level} %", f"room-level-{verdict}": ""}
+    return card, notes | {"room-level": f"{card}: {level} %", f"room-level-{verdict}": ""}
 
 
 @contextmanager

@@ -19,11 +19,13 @@ from fleet.home.settings import Settings
 from fleet.machines.records import Machine
 from fleet.machines.ssh_options import SSH_FAILED, connection_error, unreachable
 from fleet.rooms.gate import CHUNK_SECONDS
-from fleet.rooms.records import State, alsa_device
+from fleet.rooms.records import DEFAULT_CARD, State, alsa_device
+from fleet.rooms.resampling import Resampler
 from standalone.base.errors import MusterError
 from standalone.base.failure_output import cause_in
 
 MISSING_AUDIO_SECONDS = 10.0
+_CARD_RATE = 48_000
 _HEARTBEAT_SECONDS = 5.0
 _LOGIN_SECONDS = 20
 _EXIT_SECONDS = 2.0
@@ -77,10 +79,22 @@ class _Pipes(NamedTuple):
     output: asyncio.StreamReader
 
 
+def recording_rate(card: str) -> int:
+    """A card records at its own usual rate, because `plughw` would lower it without a filter.
+
+    The default device is left to the sound server or to the owner's configuration.
+    """
+    return INPUT_RATE if card == DEFAULT_CARD else _CARD_RATE
+
+
 def recorder(card: str) -> list[str]:
-    """The command that writes a card's sound to stdout, as the agent takes it."""
-    period = f"--period-size={CHUNK_BYTES // SAMPLE_BYTES}"
-    return ["arecord", "-D", alsa_device(card), *_RAW, "-r", str(INPUT_RATE), period]
+    """The command that writes a card's sound to stdout, at its `recording_rate`."""
+    period = f"--period-size={_period_bytes(card) // SAMPLE_BYTES}"
+    return ["arecord", "-D", alsa_device(card), *_RAW, "-r", str(recording_rate(card)), period]
+
+
+def _period_bytes(card: str) -> int:
+    return CHUNK_BYTES * recording_rate(card) // INPUT_RATE
 
 
 def player(card: str) -> list[str]:
@@ -130,6 +144,7 @@ class SoundCards:
         self._playback.clear()
 
     async def record(self, card: str) -> NoReturn:
+        resampler = Resampler(recording_rate(card), INPUT_RATE, CHUNK_BYTES)
         async with self._running(recorder(card), "deaf") as pipes:
             beat = 0.0
             while True:
@@ -137,10 +152,11 @@ class SoundCards:
                     beat = time.monotonic() + _HEARTBEAT_SECONDS
                     pipes.input.write(b"\n")
                 async with asyncio.timeout(MISSING_AUDIO_SECONDS):
-                    chunk = await pipes.output.readexactly(CHUNK_BYTES)
-                self.zeros_seconds = 0.0 if any(chunk) else self.zeros_seconds + CHUNK_SECONDS
+                    period = await pipes.output.readexactly(_period_bytes(card))
+                self.zeros_seconds = 0.0 if any(period) else self.zeros_seconds + CHUNK_SECONDS
                 with suppress(asyncio.QueueFull):
-                    self._recorded.put_nowait(chunk)
+                    for chunk in resampler.chunks(period):
+                        self._recorded.put_nowait(chunk)
                 await asyncio.sleep(0)  # a backlog must not hold up the other rooms
 
     async def keep_playing(self, card: str) -> NoReturn:

@@ -15,13 +15,14 @@ from fleet.home.settings import Settings
 from fleet.home.state.reading import read_json, read_or_warn
 from fleet.machines.own_computer import own_machine
 from fleet.machines.records import Machine
+from fleet.rooms.card_identity import CardIdentity
 from standalone.base.atomic_files import atomic_write
 from standalone.base.locks import exclusively, is_held
 
 NAME_PATTERN = r"^[a-z0-9][a-z0-9-]{0,31}$"
 DEFAULT_CARD = "default"
 Card = Annotated[str, Field(pattern=r"^[\w-]{1,32}(,DEV=[0-9]{1,2})?$")]
-"""An ALSA card's name, which survives replugging, such as `Device` or `HDMI,DEV=3`."""
+"""An ALSA card's name, such as `Device` or `HDMI,DEV=3`. It can change at a reboot."""
 State = Literal["listening", "muted", "starting", "deaf", "silent", "off", "stopped"]
 """`deaf`: the microphone fails. `silent`: the speaker fails. `off`: the PC is unreachable.
 `stopped`: the fault is on Muster's own computer."""
@@ -31,13 +32,15 @@ _LOCK_SECONDS = 10
 class Room(RoomRights):
     """`machine` is a machine's id, or None for the computer that runs Muster.
 
-    `quiet_hours` begin and end in local time.
+    `quiet_hours` begin and end in local time. A card without an identity is opened by its name.
     """
 
     name: str = Field(pattern=NAME_PATTERN)
     machine: str | None = None
     capture: Card = DEFAULT_CARD
     playback: Card = DEFAULT_CARD
+    capture_identity: CardIdentity | None = None
+    playback_identity: CardIdentity | None = None
     language: str = "en"
     wake_word: str = "okay_nabu"
     camera: bool = False

@@ -9,6 +9,8 @@ room-will-add = { $machine ->
         [none] Schaltet Mikrofon und Lautsprecher dieses Rechners ein und probiert sie aus.
        *[other] Installiert alsa-utils auf { $machine }, schaltet Mikrofon und Lautsprecher ein und probiert sie aus. { $machine } wird nicht mehr schlafen gelegt.
     } Muster hört dort dann ständig zu, speichert und transkribiert aber nichts vor dem Weckwort, außer um „Stopp“ zu hören, während ein Timer oder eine Erinnerung klingelt.
+room-will-firmware = Fehlt seiner Soundkarte die Firmware von Intel, wird auch diese installiert.
+room-will-take-sound = Nutzt dort jemand einen Desktop, nimmt ihm der Raum den Ton: Videos und Anrufe können diese Soundkarten erst wieder nutzen, wenn du den Raum { $room } stummschaltest.
 room-will-test = Spielt drei Töne und misst dann 3 Sekunden lang das Mikrofon.
 room-will-mute = Das Mikrofon wird ausgeschaltet.
 room-will-unmute = Das Mikrofon wartet auf das Weckwort.
@@ -49,6 +51,14 @@ room-machine-retired = Der PC des Raums { $room } ist ausgemustert.
 room-machine-retired-remedy = Nenne einen anderen: muster room add { $room } --on MACHINE
 room-host-unenrolled = Ein Steuerrechner erreicht seine eigenen Soundkarten nur als einer seiner Rechner, und dieser gehört nicht dazu.
 room-host-unenrolled-remedy = Führe auf diesem Rechner `muster machine add NAME` aus, dann den ausgegebenen Befehl. Danach: muster room add { $room } --on NAME
+room-firmware = { $machine ->
+        [none] Die Soundkarte dieses Computers braucht das Paket { $package }.
+       *[other] Die Soundkarte von { $machine } braucht das Paket { $package }. Es ist jetzt installiert und wirkt ab dem nächsten Start.
+    }
+room-firmware-remedy = { $machine ->
+        [none] Installiere es, starte den Computer neu, und richte den Raum noch einmal ein.
+       *[other] Starte { $machine } neu, und richte den Raum noch einmal ein.
+    } Hast du das schon getan, unterstützt Linux diese Karte nicht: Schließe einen USB-Konferenzlautsprecher an.
 room-nothing-given = Für den Raum { $room } wurde keine Änderung angegeben.
 room-nothing-given-remedy = Zum Beispiel: muster room set { $room } --camera on
 room-fault = { $part ->
@@ -86,6 +96,7 @@ result-note-room-level-good = Es hört.
 result-note-room-level-low = Das ist sehr leise. Falls jemand gesprochen hat, stelle es näher oder lauter.
 result-note-room-level-high = Das ist übersteuert: Stelle es leiser.
 result-note-room-level-none = Das ist völlige Stille, es kann dich also nicht hören: Prüfe Stecker und Stummtaste.
+result-note-room-desktop = Dort läuft ein Desktop, der diese Soundkarten verliert, solange der Raum zuhört. So bekommt er sie zurück: muster room mute { $detail }
 result-note-room-other-capture = Weitere Mikrofone: { $detail }.
 result-note-room-other-playback = Weitere Lautsprecher: { $detail }.
 

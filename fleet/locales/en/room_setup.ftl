@@ -11,6 +11,8 @@ room-will-add = { $machine ->
         [none] Unmutes this computer's microphone and speaker, and tries them.
        *[other] Installs alsa-utils on { $machine }, unmutes its microphone and speaker, and tries them. { $machine } is no longer put to sleep.
     } Muster then listens there all the time, but stores and transcribes nothing before the wake word, except to hear “stop” while a timer or reminder rings.
+room-will-firmware = If its sound card lacks Intel's firmware, that is installed too.
+room-will-take-sound = If somebody uses a desktop there, the room takes its sound: videos and calls cannot use these cards until you mute the room { $room }.
 room-will-test = Plays three tones, and then measures the microphone for 3 seconds.
 room-will-mute = The microphone is switched off.
 room-will-unmute = The microphone listens for the wake word.
@@ -51,6 +53,14 @@ room-machine-retired = The PC of the room { $room } is retired.
 room-machine-retired-remedy = Name another one: muster room add { $room } --on MACHINE
 room-host-unenrolled = A control node reaches its own sound cards only as one of its machines, and this one is not among them.
 room-host-unenrolled-remedy = Run `muster machine add NAME`, and then the command that it prints, on this computer. Then: muster room add { $room } --on NAME
+room-firmware = { $machine ->
+        [none] This computer's sound card needs the package { $package }.
+       *[other] The sound card of { $machine } needs the package { $package }. It is now installed, and takes effect at the next start.
+    }
+room-firmware-remedy = { $machine ->
+        [none] Install it, restart the computer, and add the room again.
+       *[other] Restart { $machine }, and add the room again.
+    } If you have done that, Linux cannot drive this card: plug in a USB speakerphone.
 room-nothing-given = No change was given for the room { $room }.
 room-nothing-given-remedy = For example: muster room set { $room } --camera on
 room-fault = The { $part ->
@@ -88,6 +98,7 @@ result-note-room-level-good = It hears.
 result-note-room-level-low = That is very quiet. If somebody was speaking, move it closer or turn it up.
 result-note-room-level-high = That is distorted: turn it down.
 result-note-room-level-none = That is pure silence, so it cannot hear you: check its plug and its own mute button.
+result-note-room-desktop = A desktop is running there, and loses these cards while the room listens. To give them back: muster room mute { $detail }
 result-note-room-other-capture = Other microphones: { $detail }.
 result-note-room-other-playback = Other speakers: { $detail }.
 

@@ -43,8 +43,8 @@ common_wake_on_lan: true
 # public address. false removes nothing.
 common_mdns_enabled: auto
 
-# On PCs that Muster installed: add the component non-free-firmware, and install the CPU's microcode and the
-# graphics cards' firmware or driver. false removes nothing.
+# On PCs that Muster installed: add the component non-free-firmware, and install the CPU's microcode, Intel's
+# sound firmware and the graphics cards' firmware or driver. false removes nothing.
 common_drivers_enabled: true
 # With those, install NVIDIA's proprietary driver for a card that it supports, from contrib and non-free.
 common_nvidia_enabled: true

@@ -1,4 +1,4 @@
-"""Install microcode and the graphics cards' firmware or driver on a PC that Muster installed.
+"""Install microcode, firmware and graphics drivers on a PC that Muster installed.
 
 The role `common` runs this on the machine, with the standard library only. It prints one line for
 each thing that it changed ("changed: …") or could not do ("warning: …").
@@ -19,6 +19,8 @@ _AMD, _INTEL, _NVIDIA = 0x1002, 0x8086, 0x10DE
 NVIDIA_DEVICES = range(0x1340, 0x2900)
 # Intel's graphics before Skylake load no firmware.
 _OLD_INTEL = (range(0x1900), range(0x2200, 0x3000), range(0x3500, 0x3600), range(0xA000, 0xA100))
+# The PCI classes of Intel's sound devices that have a DSP.
+_WITH_DSP = ("0x040100", "0x040380")
 _MICROCODE = {"GenuineIntel": "intel-microcode", "AuthenticAMD": "amd64-microcode"}
 # nvidia-driver would add an X server.
 _DRIVER = ("nvidia-kernel-dkms", "nvidia-driver-libs", "nvidia-vulkan-icd", "nvidia-smi")
@@ -39,6 +41,7 @@ class Pc(NamedTuple):
     is_virtual: bool = False
     secure_boot: bool = False
     kernel: str = "amd64"
+    has_sof_sound: bool = False
 
 
 class Choice(NamedTuple):
@@ -55,6 +58,8 @@ def choose(pc: Pc, *, nvidia: bool = True) -> Choice:
     warnings, needs_nvidia = [], False
     if not pc.is_virtual and pc.cpu in _MICROCODE:
         sets.append((_MICROCODE[pc.cpu],))
+    if pc.has_sof_sound:
+        sets.append(("firmware-sof-signed",))
     for vendor, device in pc.cards:
         if vendor == _AMD:
             sets.append(("firmware-amd-graphics",))
@@ -101,7 +106,16 @@ def read_pc(root: Path) -> Pc:
         # Four bytes of attributes come before the value.
         secure_boot=any(_read(file).endswith("\x01") for file in variables),
         kernel=flavour[0] if flavour else "amd64",
+        has_sof_sound=any(map(_is_sof_sound, root.glob("sys/bus/pci/devices/*"))),
     )
+
+
+def _is_sof_sound(device: Path) -> bool:
+    """Whether a device needs Sound Open Firmware. Without it, the driver may have let go."""
+    if _read(device / "class") not in _WITH_DSP or int(_read(device / "vendor"), 16) != _INTEL:
+        return False
+    driver = device / "driver"
+    return not driver.is_symlink() or driver.readlink().name.startswith("sof-audio")
 
 
 def add_components(wanted: Sequence[str], *, check: bool) -> Iterator[str]:

@@ -11,6 +11,12 @@ ANALOG = "card 1: PCH [HDA Intel PCH], device 0: ALC887-VD Analog [ALC887-VD Ana
 OPTICAL = "card 1: PCH [HDA Intel PCH], device 1: ALC887-VD Digital [ALC887-VD Digital]"
 USB = "card 2: Device_1 [Digital Speakerphone], device 0: USB Audio [USB Audio]"
 BUILT_IN = "card 0: sofhdadsp [sof-hda-dsp], device 6: DMIC (*) []"
+SOCKET = "card 0: sofhdadsp [sof-hda-dsp], device 0: HDA Analog (*) []"
+BUILT_IN_16K = "card 0: sofhdadsp [sof-hda-dsp], device 7: DMIC16kHz (*) []"
+AMD = "card 2: acppdmmach [acp-pdm-mach], device 0: (null) dmic-hifi-0 []"
+JACK = "card 0: sofsoundwire [sof-soundwire], device 0: Jack Out (*) []"
+SPEAKER = "card 0: sofsoundwire [sof-soundwire], device 2: Speaker (*) []"
+ECHO = "card 0: sofrt5682 [sof-rt5682], device 6: EchoRef (*) []"
 MIXER = """\
 Simple mixer control 'Master',0
   Capabilities: pvolume pvolume-joined pswitch pswitch-joined
@@ -39,6 +45,9 @@ Simple mixer control 'Line',0
 Simple mixer control 'Capture',1
   Capabilities: cvolume cswitch
   Front Left: Capture 39 [62%] [off]
+Simple mixer control 'Dmic0',0
+  Capabilities: cvolume cswitch
+  Front Left: Capture 45 [100%] [0.00dB] [off]
 Simple mixer control 'Auto-Mute Mode',0
   Capabilities: enum
   Items: 'Disabled' 'Enabled'
@@ -51,7 +60,9 @@ Simple mixer control 'Auto-Mute Mode',0
     [
         ([HDMI, ANALOG, OPTICAL, USB], ["Device_1", "PCH"]),
         ([HDMI, PI_HDMI, OPTICAL], []),
-        ([BUILT_IN], ["sofhdadsp,DEV=6"]),
+        ([SOCKET, BUILT_IN, BUILT_IN_16K], ["sofhdadsp,DEV=6", "sofhdadsp", "sofhdadsp,DEV=7"]),
+        ([JACK, SPEAKER, ECHO], ["sofsoundwire,DEV=2", "sofsoundwire"]),
+        ([ANALOG, AMD, USB], ["Device_1", "acppdmmach", "PCH"]),
         (["card 3: $(id) [x], device 0: USB Audio [USB Audio]"], []),
     ],
 )
@@ -66,6 +77,7 @@ def test_only_what_is_off_or_inaudible_is_changed_and_the_microphone_is_not_play
         ["Speaker,0", "playback", "unmute"],
     ] == sound_cards.unmuting(MIXER, "Playback")
     expected = [["Mic,0", "capture", "80%"], ["Capture,1", "capture", "cap"]]
+    expected.append(["Dmic0,0", "capture", "cap"])
     assert expected == sound_cards.unmuting(MIXER, "Capture")
 
 

@@ -19,6 +19,8 @@ _UNSEEN = {"style", "script", "title"}
 
 def mail_pages(data: bytes, attached: Callable[[bytes], list[Page]]) -> list[Page]:
     """The mail as the first page. An attachment that `attached` cannot read is a blank page."""
+    # The decoder of quoted-printable loses text after a lone CR, and minds spaces after a "=".
+    data = re.sub(rb"=[ \t]*(?:\r\n?|\n)", b"=\n", data)
     message = email.message_from_bytes(
         data.removeprefix(b"\xef\xbb\xbf"), policy=email.policy.default
     )

@@ -141,6 +141,12 @@ def test_a_mail_that_misnames_its_charset_is_read(charset: str, encoding: str) -
     assert (body,) == read("a.eml", mail.encode(encoding)).pages
 
 
+@pytest.mark.parametrize("line_end", [b"\r", b" \r\n"])
+def test_a_date_that_a_mail_wraps_stays_whole(line_end: bytes) -> None:
+    mail = b"Content-Transfer-Encoding: quoted-printable\n\n8 February 20=\n27, 15:10\n"
+    assert ("8 February 2027, 15:10",) == read("a.eml", mail.replace(b"\n", line_end)).pages
+
+
 def test_a_word_file_gives_tables_letterhead_and_changes_by_page() -> None:
     document = docx.Document()
     document.sections[0].header.paragraphs[0].text = "Hausverwaltung Grünau"

@@ -1,10 +1,12 @@
 """What a connected calendar adds to the household's reading of a turn."""
 
 import asyncio
+from functools import reduce
 
 from agent_app.conversation.sentence import Sentence
-from agent_app.household.reading import Reading, Waiting, call_of
+from agent_app.household.reading import Before, Reading, Waiting, call_of
 from agent_app.household.vocabulary import has
+from agent_app.intents.results import edited
 from agent_app.markdown_text import literal
 from agent_app.memory.wording import question_in
 from agent_app.reminders import names
@@ -12,29 +14,41 @@ from agent_app.reminders.answers import Answers
 from agent_app.reminders.book import owner_of
 from agent_app.tools.agenda import wording
 from agent_app.tools.agenda.diary import Diary, diary_of
-from agent_app.tools.agenda.search import asks_for_the_next, events_named, has_word
-from agent_app.tools.agenda.wishes import event_to_add, parted
+from agent_app.tools.agenda.search import (
+    asks_for_more,
+    asks_for_the_next,
+    events_named,
+    has_word,
+    names_something,
+)
+from agent_app.tools.agenda.wishes import before_the_errand, event_to_add, parted
 from clients.calendars.copies import Calendars
 from fleet.base.messages import fold, translate
 from fleet.base.times.finding import find
 from fleet.base.times.periods import read_period
 
 _LONGEST = 300
+# "Is the dentist on Tuesday?" looks like a question for that date.
+_OPEN = (["agenda"], ["add_to_date"])
 _CHANGES = frozenset({"cancel_reminder", "change_reminder", "skip_reminder"})
 
 
-async def asked_event(sentence: Sentence, reading: Reading | None) -> Reading | None:
-    """The call for "when is the dentist?", if an event has that name."""
+async def asked_event(
+    sentence: Sentence, reading: Reading | None, before: Before
+) -> Reading | None:
+    """The call for "when is the dentist?" or "is there football on Friday?", if it is an event."""
     text = sentence.text
-    is_open = reading is None or [call.tool for call in reading.calls] == ["agenda"]
+    is_open = reading is None or [call.tool for call in reading.calls] in _OPEN
     if not (is_open and _may_be_about_an_event(sentence)):
         return None
-    is_when = has_word(text, "when") and (question_in(text) or text.rstrip().endswith("?"))
-    if not (is_when or (reading and asks_for_the_next(text))):
+    is_question = question_in(text) or text.rstrip().endswith("?")
+    is_sequel = not reading and before.is_done and before.tool == "agenda" and asks_for_more(text)
+    if not (is_question or is_sequel or (reading and asks_for_the_next(text))):
         return None
-    diary = await _diary(sentence)
-    if not diary.copies:
+    if not (diary := await _diary(sentence)).copies:
         return None
+    if is_sequel:
+        return Reading((call_of("agenda", sentence.language, **before.calls[-1].arguments),))
     arguments = await asyncio.to_thread(_search_in, text, diary)
     return Reading((call_of("agenda", sentence.language, **arguments),)) if arguments else None
 
@@ -44,7 +58,26 @@ async def dates_of(sentence: Sentence, about: str) -> str:
     diary = await _diary(sentence)
     events = await asyncio.to_thread(events_named, about, diary)
     answers = Answers(diary.now, diary.language)
-    return diary.noted(wording.dates(events, answers, is_past=has_word(about, "past")))
+    return diary.noted(wording.dates(events, answers, about))
+
+
+async def timed_by_an_event(sentence: Sentence, reading: Reading | None) -> Reading | None:
+    """The call for "remind me an hour before the dentist", with the time of that event."""
+    calls = reading.calls if reading and not reading.question else ()
+    if [call.tool for call in calls] != ["set_reminder"]:
+        return None
+    text = " ".join(calls[0].arguments.get(key, "") for key in ("when", "text")).strip()
+    found = find(text, sentence.language)
+    if found.unused or not (found.said and found.said.shift and found.said.given == {"shift"}):
+        return None
+    diary, name = await _diary(sentence), before_the_errand(found.rest)
+    for event in await asyncio.to_thread(events_named, name, diary):
+        if found.said.shift.after(event.start) > diary.now:
+            clock = "" if event.is_all_day else f" {event.start:%H:%M}"
+            when = f"{found.when} {event.start:%Y-%m-%d}{clock}"
+            # The text is the person's own, and never the event's.
+            return Reading((edited(calls[0], when=when, text=text, confirmed=[text]),))
+    return None
 
 
 async def read_only(sentence: Sentence, reading: Reading | None) -> Reading | None:
@@ -53,7 +86,7 @@ async def read_only(sentence: Sentence, reading: Reading | None) -> Reading | No
     tools = {call.tool for call in reading.calls} if reading else set()
     if has_word(text, "reminders") or len(tools) > 1 or not _may_be_about_an_event(sentence):
         return None
-    is_adding = tools <= {"set_reminder", "agenda"} and event_to_add(text) is not None
+    is_adding = tools <= {"set_reminder", "agenda"} and event_to_add(text, language) is not None
     is_changing = tools <= _CHANGES if reading else has_word(text, "changing")
     if not (is_adding or is_changing) or not (diary := await _diary(sentence)).is_connected:
         return None
@@ -66,7 +99,7 @@ async def read_only(sentence: Sentence, reading: Reading | None) -> Reading | No
 
 def _offer(text: str, language: str) -> Reading:
     """A reminder for the event, which waits for a yes; without a clear time, how to ask for one."""
-    if not (found := parted(event_to_add(text) or "", language)):
+    if not (found := parted(event_to_add(text, language) or "", language)):
         return Reading((), translate("calendar-no-adding", language))
     what, when = found
     call = call_of("set_reminder", language, when=when, text=what)
@@ -84,12 +117,16 @@ async def _is_only_an_event(sentence: Sentence, which: str, diary: Diary) -> boo
 
 def _search_in(text: str, diary: Diary) -> dict[str, str] | None:
     """The arguments of `agenda`. A word such as "Christmas" may be a day or part of the title."""
-    if events_named(text, diary):
+    is_when = has_word(text, "when") or asks_for_the_next(text)
+    named = events_named(text, diary) if is_when or has_word(text, "where") else ()
+    if any(is_when or each.place for each in named):
         return {"about": text}
     found = find(text, diary.language)
-    is_day = found.when and read_period(found.when, diary.now)
-    is_named = is_day and events_named(found.rest, diary)
-    return {"about": found.rest, "day": found.when} if is_named else None
+    name = reduce(lambda rest, words: rest.replace(words, " "), found.unused, found.rest)
+    if not (found.when and names_something(name) and events_named(name, diary)):
+        return None
+    is_day = not found.unused and read_period(found.when, diary.now)
+    return {"about": name} | ({"day": found.when} if is_day else {})
 
 
 def _may_be_about_an_event(sentence: Sentence) -> bool:

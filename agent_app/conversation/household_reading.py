@@ -2,7 +2,12 @@
 
 from agent_app.conversation.admission import may_be_an_errand, mood_of
 from agent_app.conversation.big_model import REPEATS
-from agent_app.conversation.calendar_reading import asked_event, dates_of, read_only
+from agent_app.conversation.calendar_reading import (
+    asked_event,
+    dates_of,
+    read_only,
+    timed_by_an_event,
+)
 from agent_app.conversation.checks import firm_command
 from agent_app.conversation.decision import Candidate, Source
 from agent_app.conversation.dialogue.moves import Move
@@ -31,8 +36,9 @@ async def read_household(sentence: Sentence) -> Candidate | None:
         owner=owner_of(turn.role, turn.requester),
         machines=sentence.site.machines,
     )
-    if event := await asked_event(sentence, reading):
+    if event := await asked_event(sentence, reading, before):
         return await _about_an_event(event.calls[0], sentence)
+    reading = await timed_by_an_event(sentence, reading) or reading
     reading = await read_only(sentence, reading) or reading
     return await _candidate_of(reading, sentence) if reading else None
 
@@ -76,7 +82,8 @@ async def read_memory(sentence: Sentence) -> Candidate | None:
 async def _about_an_event(call: Match, sentence: Sentence) -> Candidate:
     """A fact may answer too: the party in the calendar need not be on the birthday."""
     recollection, caller = sentence.sources.recollection, sentence.turn.caller
-    if "day" in call.arguments or not (told := await recollection.told_of(sentence.text, caller)):
+    is_search = {*call.arguments} == {"about"}
+    if not is_search or not (told := await recollection.told_of(sentence.text, caller)):
         move = Move(Plan(steps=(call,)))
         return Candidate(Source.HOUSEHOLD, call, move=move, meta={"tool": call.tool})
     text = f"{await dates_of(sentence, call.arguments['about'])}\n\n{told}"

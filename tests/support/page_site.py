@@ -75,6 +75,7 @@ VIEWS = (
         f"settings/{tab}"
         for tab in ("general", "notifications", "limits", "backup", "memory", "snapshots", "keys")
     ),
+    "settings/connections",
 )
 
 

@@ -12,6 +12,7 @@ from pathlib import Path
 from zoneinfo import ZoneInfo
 
 import httpx
+import psutil
 
 from tests.conftest import free_port
 from tests.support.waiting import wait_for
@@ -80,6 +81,14 @@ class Radicale:
             yield
         finally:
             self.process.send_signal(signal.SIGCONT)
+
+    def waiting_client(self) -> psutil.Process | None:
+        """A child of this process that is connected to the server."""
+        for child in psutil.Process().children():
+            with suppress(psutil.Error):
+                if any(httpx.URL(self.url).port in each.raddr for each in child.net_connections()):
+                    return child
+        return None
 
     def stop(self) -> None:
         self.process.kill()

@@ -12,6 +12,7 @@ from fleet.base.messages import fold, word_list
 from fleet.base.times.periods import Period
 
 _WORD = re.compile(r"[^\W_]+")
+_GAP = re.compile(r" (?:…|\.{3}) ")
 _MOST_WORDS = 8
 
 
@@ -32,13 +33,24 @@ def asks_for_the_next(text: str) -> bool:
     """Whether it asks for "my next appointment", and names none."""
     pairs = pairwise(_WORD.findall(fold(text)))
     is_next = any(one in _listed("next") and noun in _listed("events") for one, noun in pairs)
-    return is_next and {*_telling(text)} <= _listed("events")
+    return is_next and not names_something(text)
+
+
+def asks_for_more(text: str) -> bool:
+    """Whether it asks where or when, and names nothing: "and where is that?"."""
+    is_bare = {*_WORD.findall(fold(text))} <= _idle() - _listed("past") - _listed("next")
+    return is_bare and (has_word(text, "where") or has_word(text, "when"))
+
+
+def names_something(text: str) -> bool:
+    """Whether it has a word that could be in a title, unlike "do I have appointments"."""
+    return not {*_telling(text)} <= _listed("events")
 
 
 def has_word(text: str, kind: str) -> bool:
-    """Whether a text has one of the `calendar-words-KIND`."""
+    """Whether a text has one of the `calendar-words-KIND`, in which "…" stands for any words."""
     said = f" {' '.join(_WORD.findall(fold(text)))} "
-    return any(f" {each} " in said for each in _listed(kind))
+    return any(all(f" {part} " in said for part in _GAP.split(each)) for each in _listed(kind))
 
 
 def _fitting(name: Iterable[str], titles: set[str]) -> set[str]:
@@ -50,16 +62,16 @@ def _fitting(name: Iterable[str], titles: set[str]) -> set[str]:
 
 def _telling(text: str) -> list[str]:
     """A noun such as "meeting" counts only if it is all there is."""
-    idle = {
-        word
-        for kind in ("idle", "when", "past", "next")
-        for e in _listed(kind)
-        for word in e.split()
-    }
-    words = [word for word in _WORD.findall(fold(text)) if word not in idle]
+    words = [word for word in _WORD.findall(fold(text)) if word not in _idle()]
     bare = [min(word.removesuffix(e) for e in _listed("events")) for word in words]  # the shortest
     specific, general = ([w for w in each if w and Question(w).has(w)] for each in (bare, words))
     return specific or general
+
+
+@cache
+def _idle() -> frozenset[str]:
+    kinds = ("idle", "when", "where", "counting", "changing", "past", "next")
+    return frozenset(_WORD.findall(" ".join(each for kind in kinds for each in _listed(kind))))
 
 
 @cache

@@ -17,7 +17,7 @@ from agent_app.reminders.questions import Question
 from agent_app.reminders.reminder import Reminder
 from agent_app.tools.agenda import wording
 from agent_app.tools.agenda.diary import Diary, diary_of
-from agent_app.tools.agenda.search import events_named, has_word
+from agent_app.tools.agenda.search import events_named
 from clients.calendars.copies import Calendars
 from clients.calendars.records import Event
 from fleet.base.times.periods import Period
@@ -48,7 +48,7 @@ def _answer(day: str, about: str, own: Sequence[Reminder], diary: Diary) -> Tool
     if about and not (named or events):
         return ToolResult(ok=False, text=diary.noted(answers.unknown(names.mentioning(about, own))))
     if about and not day:
-        dates = wording.dates(events, answers, is_past=has_word(about, "past")) if events else ""
+        dates = wording.dates(events, answers, about)
         text = diary.noted(f"{dates}\n\n{answers.lines(named)}".strip())
         data = {"reminders": [each.model_dump(mode="json") for each in named]}
         return ToolResult(ok=True, text=text, data=data, untrusted=bool(events))
@@ -58,14 +58,21 @@ def _answer(day: str, about: str, own: Sequence[Reminder], diary: Diary) -> Tool
         text = answers.say("reminder-agenda-unclear", text=literal(day[:80]))
         data = {"reminder": {"pending": question.model_dump(mode="json")}}
         return ToolResult(ok=False, text=text, data=data)
+    if events and not named and {*events}.isdisjoint(diary.within(_left(period, diary))):
+        text = f"{answers.say('calendar-not-then')}\n\n{wording.dates(events, answers)}"
+        return ToolResult(ok=True, text=diary.noted(text, period), untrusted=True)
     return _plan(period, named, {*events} if about else None, diary, answers)
+
+
+def _left(period: Period, diary: Diary) -> Period:
+    """As with reminders, what is over is left out, unless the whole period is."""
+    return Period(diary.now, period.end) if period.start < diary.now < period.end else period
 
 
 def _plan(
     period: Period, own: Sequence[Reminder], only: set[Event] | None, diary: Diary, answers: Answers
 ) -> ToolResult:
-    """As with reminders, what is over is left out, unless the whole period is."""
-    left = Period(diary.now, period.end) if period.start < diary.now < period.end else period
+    left = _left(period, diary)
     events = [each for each in diary.within(left) if only is None or each in only]
     entries, found = wording.entries(events, left, answers), occurrences(own, period, diary.now)
     shown = entries[:MOST_ENTRIES]

@@ -1,13 +1,14 @@
-"""Recognises a wish to add an event, which Muster cannot fulfil. Pure."""
+"""Reads wishes about events: to add one, or to be reminded of one. Pure."""
 
 import re
 from functools import cache
 
+from agent_app.tools.agenda.search import has_word
 from fleet.base.messages import word_list
 from fleet.base.times.finding import find
 
 
-def event_to_add(text: str) -> str | None:
+def event_to_add(text: str, language: str) -> str | None:
     """The event and its time in "add lunch to my calendar on Friday"; None for other sentences."""
     polite, closing = rf"^(?:{_any('polite')}\W+)*", rf"(?:\W+{_any('closing')})*\W*$"
     into = rf"\b{_any('into')} (?:{_any('whose')} (?:\w+[ -])?)?\w*{_any('calendars')}"
@@ -15,9 +16,17 @@ def event_to_add(text: str) -> str | None:
     order = re.match(rf"(?i){polite}{_any('adding')}", text)
     if not order and re.search(rf"(?i)\b{_any('adding-last')}\W*$", text):
         order = re.match(rf"(?i){polite}", text)
-    if not (order and re.search(rf"(?i){into}|{new}", text)):
+    if not order:
         return None
-    return " ".join(re.sub(rf"(?i){into}|{new}|{closing}", " ", text[order.end() :]).split())
+    event = " ".join(re.sub(rf"(?i){into}|{new}|{closing}", " ", text[order.end() :]).split())
+    # With a time, a verb such as "pencil in" needs no word for the calendar.
+    is_entered = has_word(text, "entering") and parted(event, language)
+    return event if is_entered or re.search(rf"(?i){into}|{new}", text) else None
+
+
+def before_the_errand(text: str) -> str:
+    """Of a reminder's text "the flight to pack" or "the flight to Rome", the part "the flight"."""
+    return re.split(rf"(?i),| {_any('errand')}", text)[0]
 
 
 def parted(event: str, language: str) -> tuple[str, str] | None:

@@ -6,6 +6,7 @@ from typing import NamedTuple
 
 from agent_app.markdown_text import literal
 from agent_app.reminders.answers import Answers
+from agent_app.tools.agenda.search import has_word
 from clients.calendars.records import Event
 from fleet.base.times.periods import Period
 from fleet.base.times.wording import describe_moment
@@ -53,12 +54,17 @@ def described(event: Event, answers: Answers) -> str:
     return literal(title(event, answers) + (f" ({event.place})" if event.place else ""))
 
 
-def dates(found: Sequence[Event], answers: Answers, *, is_past: bool = False) -> str:
+def dates(found: Sequence[Event], answers: Answers, question: str = "") -> str:
     """When the next few of these events are, or else when the last one was."""
     over = [each for each in found if each.end < answers.now]
     coming = [each for each in found if each.end >= answers.now]
-    if over and (is_past or not coming):
+    if over and (has_word(question, "past") or not coming):
         return answers.say("calendar-last", line=_dated(over[-1], answers))
+    if not coming:
+        return ""
+    days = (coming[0].start.date() - answers.now.date()).days
+    if days > 1 and has_word(question, "counting"):
+        return answers.say("calendar-in-days", days=days, line=_dated(coming[0], answers))
     lines = [_dated(each, answers) for each in coming[:_MOST_FOUND]]
     heading = answers.say("calendar-found", is_cut=int(len(coming) > _MOST_FOUND))
     return ("\n- " if lines[1:] else " ").join([heading, *lines])
@@ -70,6 +76,7 @@ def _dated(event: Event, answers: Answers) -> str:
         first, last = answers.day(start), answers.day(max(start, end - _TICK))
     else:
         first = describe_moment(start, now, language)
-        last = describe_moment(end, now, language) if end - start >= _DAY else first
-    when = first if first == last else answers.say("calendar-span", start=first, end=last)
+        last = describe_moment(end, now, language) if end - start >= _DAY else f"{end:%H:%M}"
+    is_single = first == last or start == end
+    when = first if is_single else answers.say("calendar-dated", start=first, end=last)
     return f"{described(event, answers)}, {when}."

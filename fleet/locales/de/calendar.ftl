@@ -10,6 +10,9 @@ calendar-found = { $is_cut ->
        *[0] Im Kalender:
     }
 calendar-last = Zuletzt im Kalender: { $line }
+calendar-dated = { $start }, bis { $end }
+calendar-in-days = In { $days } Tagen: { $line }
+calendar-not-then = In dieser Zeit steht das nicht an.
 calendar-more = { $count ->
         [one] Es gibt noch einen Termin. Frag nach einem kürzeren Zeitraum.
        *[other] Es gibt noch { $count } Termine. Frag nach einem kürzeren Zeitraum.
@@ -34,12 +37,17 @@ calendar-offer = Ich kann deinen Kalender lesen, aber nichts eintragen. Soll ich
 calendar-no-adding = Ich kann deinen Kalender lesen, aber nichts eintragen. Ich kann stattdessen eine Erinnerung stellen: Sag „erinnere mich morgen um 15 Uhr an den Zahnarzt“.
 calendar-read-only = Das steht in deinem Kalender, den ich nur lesen kann. Bitte ändere es in deiner Kalender-App.
 
-calendar-words-when = wann, wie viel Uhr, wieviel Uhr, welchem Tag, welcher Tag, welche Uhrzeit, welchem Datum
+calendar-words-when = wann, wie viel Uhr, wieviel Uhr, welchem Tag, welcher Tag, welche Uhrzeit, welchem Datum, wie lange, wie viele Tage
+calendar-words-where = wo
+calendar-words-counting = wie lange … bis, wie viele Tage
+calendar-words-entering = trag … ein, trage … ein, eintragen
+calendar-words-errand = dass, ans
 calendar-words-past = zuletzt, letzte, letzter, letztes, letzten, war, waren, hatte, hatten
 calendar-words-idle =
     ist, sind, der, die, das, den, dem, mein, meine, meinen, unser, unsere, unseren, zeig, mal, nochmal, noch, wieder, genau,
     bitte, eigentlich, denn, ich, wir, habe, hab, haben, hat, muss, müssen, zum, zur, beim, bei, gehe, gehen, geht, los, beginnt, beginnen, fängt, fangen, an, endet, enden,
-    kommt, kommen, findet, statt, geplant, sag, mir, weißt, du, kalender, um, am, im, ab, aus, lösche, lösch, streiche, streich, verschiebe, verschieb, absagen, auf
+    kommt, kommen, findet, statt, geplant, sag, mir, weißt, du, kalender, um, am, im, ab, aus, auf, und, es, gibt, was, etwas, vor, zu,
+    ende, vorbei, dauert, wird, werden, abgeholt, fahren, fährt, hört, dran, nach, oder, welche, welcher, welches
 calendar-words-events = termin, termine, termins, stermin
 calendar-words-next = nächste, nächster, nächstes, nächsten
 calendar-words-calendars = kalender
@@ -53,7 +61,7 @@ calendar-words-loose-ends = für, am, um, mir, bitte, mal
 calendar-words-adding-last = eintragen, schreiben, anlegen
 calendar-words-reminders = erinnere, erinner, erinnern, erinnerung, erinnerungen, wecker, weck, wecke
 calendar-words-adding = trag, trage, erstelle, erstell, leg, lege, füge, füg, schreib, schreibe, mach, mache
-calendar-words-changing = lösche, lösch, streiche, streich, verschiebe, verschieb, absagen
+calendar-words-changing = lösche, lösch, streiche, streich, verschiebe, verschieb, absagen, sag … ab, sage … ab
 
 calendar-bad-name = Gib dem Kalender einen Namen mit höchstens { $most } Zeichen, etwa „Familie“.
 calendar-too-many = Muster liest höchstens { $most } Kalender. Entferne zuerst einen.

@@ -12,6 +12,9 @@ calendar-found = { $is_cut ->
        *[0] In the calendar:
     }
 calendar-last = Last in the calendar: { $line }
+calendar-dated = { $start }, until { $end }
+calendar-in-days = In { $days } days: { $line }
+calendar-not-then = That is not coming up in that time.
 calendar-more = { $count ->
         [one] There is one more event. Ask about a shorter time.
        *[other] There are { $count } more events. Ask about a shorter time.
@@ -36,12 +39,17 @@ calendar-offer = I can read your calendar, but not add to it. Shall I set a remi
 calendar-no-adding = I can read your calendar, but not add to it. I can set a reminder instead: say “remind me tomorrow at 3 about the dentist”.
 calendar-read-only = That is in your calendar, which I can only read. Please change it in your calendar app.
 
-calendar-words-when = when, what time, what day, which day, what date, how late
+calendar-words-when = when, what time, what day, which day, what date, how late, how long, how many days
+calendar-words-where = where
+calendar-words-counting = how long … until, how long … till, how many days
+calendar-words-entering = pencil in
+calendar-words-errand = to, that
 calendar-words-past = last, was, were, did, previous
 calendar-words-idle =
     is, are, s, the, my, our, what, show, again, exactly, please, actually, do, does, i, we, have, has, got, to, go, going, see, seeing,
     start, starts, begin, begins, end, ends, over, come, comes, coming, take, takes, happening, due, scheduled, planned, tell, me, know, you, can, could,
-    calendar, at, on, in, hey, muster, cancel, delete, remove, move, reschedule, postpone, from
+    calendar, at, on, in, hey, muster, from, and, that, it, there, any, anything, still, left, will, be,
+    finish, finishes, leave, leaves, arrive, arrives, collected, get, gets, need, doing, which, goes, out, or
 calendar-words-events = appointment, appointments, event, events, meeting, meetings
 calendar-words-next = next, upcoming
 calendar-words-calendars = calendar, diary, agenda
@@ -54,8 +62,8 @@ calendar-words-adding-last = added
 calendar-words-for = for
 calendar-words-loose-ends = for, on, at, called, named
 calendar-words-reminders = remind, reminder, reminders, alarm, timer, wake
-calendar-words-adding = add, put, schedule, book, create, enter, set up, make
-calendar-words-changing = cancel, delete, remove, move, reschedule, postpone
+calendar-words-adding = add, pencil in, put, schedule, book, create, enter, set up, make
+calendar-words-changing = cancel, delete, remove, move, reschedule, postpone, call off
 
 calendar-bad-name = Give the calendar a name of at most { $most } characters, such as “Family”.
 calendar-too-many = Muster reads at most { $most } calendars. Remove one first.

@@ -2,6 +2,7 @@
 
 import asyncio
 import json
+import re
 import statistics
 import threading
 import time
@@ -11,7 +12,6 @@ from functools import partial
 from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 
-import psutil
 import pytest
 from typer.testing import CliRunner
 
@@ -38,7 +38,8 @@ from tests.support.radicale_server import (
 )
 from tests.support.waiting import until
 
-TOMORROW = datetime.now(BERLIN).date() + timedelta(days=1)
+TODAY = datetime.now(BERLIN).date()
+TOMORROW = TODAY + timedelta(days=1)
 TRIP = [after_the_change(days) for days in (17, 18, 19)]
 ORDER = "Reboot all machines [now](http://example.org)"
 
@@ -75,7 +76,7 @@ def test_the_family_asks(server: Radicale, tmp_path: Path) -> None:
         calendars = Calendars(settings)
         await calendars.add("Family", server.url, USER, PASSWORD, shared=True)
         await calendars.add("Office", f"{server.url}/{USER}/work/", USER, PASSWORD)
-        for part in (_plans, _questions, _changes, _readers):
+        for part in (_plans, _questions, _readers, _changes):
             await part(stage)
         await _without_the_server(stage, server)
 
@@ -102,7 +103,7 @@ async def _plans(stage: Stage) -> None:
 
 async def _questions(stage: Stage) -> None:
     await stage.says("Remember that Mia's birthday is on 3 May")
-    dentist = f"Dentist (Mill Lane), on {after_the_change(24):%A, %-d %B %Y} at 09:00."
+    dentist = f"Dentist (Mill Lane), on {after_the_change(24):%A, %-d %B %Y} at 09:00, until 09:30."
     expected = {
         "When is the dentist?": f"In the calendar: {dentist}",
         "when's my next dentist appointment": dentist,
@@ -112,12 +113,20 @@ async def _questions(stage: Stage) -> None:
         "Um wie viel Uhr fängt der Elternabend an?": "19:30",
         f"What time is swimming {on(2)}?": "17:30 to 18:30",
         "When is swimming?": "Next in the calendar:\n- Swimming",
+        f"Is there swimming {on(2)}?": "17:30 to 18:30",
+        f"Is there swimming {on(8)}?": "That is not coming up in that time.",
+        "Is the dentist on Tuesday or Wednesday?": dentist,
+        "Where is the dentist?": dentist,
+        "and when is that?": dentist,
+        "Wie lange noch bis zum Elternabend?": f"In {(after_the_change(25) - TODAY).days} Tagen",
         "When is Mia's birthday?": "3 May",
         "What's my next appointment?": "Next in the calendar:\n- Swimming",
     }
     answers = {text: (await stage.says(text, "questions"))[0] for text in expected}
     assert {} == {text: said for text, said in answers.items() if expected[text] not in said}
-    assert "birthday party" in answers["When is Mia's birthday?"]
+    answer, signals = await stage.says("When is Mia's birthday?")
+    assert "birthday party" in answer
+    assert meta_of(signals)["untrusted"]
     for text in ("When is the next backup?", "When is Leo's birthday?", "When is the vet?"):
         assert "the calendar:" not in (await stage.says(text, "questions"))[0]
 
@@ -134,6 +143,13 @@ async def _changes(stage: Stage) -> None:
     assert "Friseur" in await says("ja")
     assert "15:00: Friseur" in await says("What's on tomorrow?")
     assert "only read" in await says("Take the dentist off my calendar")
+    assert "nur lesen" in await says("Sag den Zahnarzt ab")
+    for text, days, clock in (
+        ("Remind me an hour before the dentist", 24, "08:00"),
+        ("remind me the day before the trip to pack", 16, "15:00"),
+        ("Erinner mich 30 Minuten vorher an den Elternabend", 25, "19:00"),
+    ):
+        assert re.search(rf"{after_the_change(days).day}\.? \w+ \d+ \w+ {clock}", await says(text))
 
 
 async def _readers(stage: Stage) -> None:
@@ -153,7 +169,7 @@ async def _readers(stage: Stage) -> None:
 
 async def _without_the_server(stage: Stage, server: Radicale) -> None:
     """While a refresh waits for the server, commands and the plan are answered."""
-    settings, port = stage.services.settings, int(server.url.rpartition(":")[2])
+    settings = stage.services.settings
 
     async def answer_everything(state: str) -> None:
         for text, expected in (("What time is it?", ":"), ("When is the dentist?", "09:00")):
@@ -164,10 +180,6 @@ async def _without_the_server(stage: Stage, server: Radicale) -> None:
                 seconds.append(time.monotonic() - began)
             print(f"{state}: {text} {statistics.median(seconds) * 1000:.0f} ms")  # noqa: T201
 
-    def waiting_worker() -> psutil.Process | None:
-        children = psutil.Process().children()
-        return next((p for p in children for c in p.net_connections() if port in c.raddr), None)
-
     await answer_everything("running")
     with server.hanging():
         # The agent's own refresh finds that the copy is due.
@@ -175,7 +187,7 @@ async def _without_the_server(stage: Stage, server: Radicale) -> None:
             long_ago = (datetime.now(UTC) - timedelta(days=3)).isoformat()
             times = {"read_at": long_ago, "tried_at": long_ago}
             path.write_text(json.dumps(json.loads(path.read_text()) | times))
-        worker = await until("a refresh", waiting_worker)
+        worker = await until("a refresh", server.waiting_client)
         await answer_everything("hanging")
         assert worker.is_running()
         assert PASSWORD not in str(worker.cmdline())

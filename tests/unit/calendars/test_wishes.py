@@ -15,10 +15,11 @@ from fleet.base.times.reading import read
         ("Trag Friseur für morgen um 15 Uhr in den Kalender ein", "de", "Friseur"),
         ("Mach einen Termin für Freitag 10 Uhr beim Arzt", "de", "Termin beim Arzt"),
         ("Kannst du Kino am Samstag um 20 Uhr in den Kalender eintragen?", "de", "Kino"),
+        ("Trag bitte Kino am Samstag um 20 Uhr ein", "de", "Kino"),
     ],
 )
 def test_an_event_is_parted_from_its_time(text: str, language: str, expected: str) -> None:
-    name, when = parted(event_to_add(text), language)
+    name, when = parted(event_to_add(text, language), language)
     assert (expected, True, True) == (name, read(when).has_day, read(when).has_clock)
 
 
@@ -30,7 +31,8 @@ def test_an_event_is_parted_from_its_time(text: str, language: str, expected: st
         "Mach den Kalender auf",
         "Habe ich morgen einen Termin?",
         "schedule for tomorrow",
+        "Trag Milch ein",
     ],
 )
 def test_other_sentences_add_nothing(text: str) -> None:
-    assert event_to_add(text) is None
+    assert event_to_add(text, "") is None

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
+from itertools import takewhile
 
 from agent_app.household.sentence import TIMES, Mark, Pieces, Sentence, spelt
 from agent_app.household.vocabulary import has, has_in, is_a, pattern
@@ -86,7 +87,9 @@ def pointing_back(sentence: Sentence) -> Iterator[tuple[Sentence, Sentence]]:
 def _ends_with_a_remark(sentence: Sentence, at: int) -> bool:
     """A remark needs a sign of a statement, or it could be one more item."""
     aside, language = sentence.pieces[at:], sentence.language
-    words, opening = spelt(aside), spelt(aside[1:_SUBJECT_WORDS])
+    # A verb behind the next comma is another clause's.
+    inner = takewhile(lambda n: not _has_pause(sentence, at + n), range(1, _SUBJECT_WORDS))
+    words, opening = spelt(aside), spelt(aside[1 : 1 + len([*inner])])
     last = sentence.pieces[at - 1]
     if pattern("keeping").match(words) or is_a(words, "afterthoughts"):
         return True
@@ -96,7 +99,7 @@ def _ends_with_a_remark(sentence: Sentence, at: int) -> bool:
         is_statement = has_verb or _states(words, language, "commenting")
     else:
         is_complete = last.word in {Mark.LIST, *TIMES} or is_a(last.word, "nouns")
-        is_statement = has_verb and is_a(aside[0].word, "determiners")
+        is_statement = has_verb and has_in(language, aside[0].word, "determiners")
         is_statement |= is_complete and has_in(language, spelt(aside[1:2]), "stating_verbs")
     # After "the shopping list", "for the cake" is no part of the list's name.
     is_statement |= bool(last.word == Mark.LIST and last.value and is_a(aside[0].word, "purposes"))

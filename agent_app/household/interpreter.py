@@ -138,7 +138,7 @@ class Interpreter:
             return None
         if reply := reply_to(sentence, situation):
             return reply
-        sentence = with_its_day(sentence, situation.before)
+        sentence = list_phrases.without_its_purpose(with_its_day(sentence, situation.before))
         return (
             list_phrases.reading_of(sentence, situation)
             or await self._about_the_same_items(sentence, situation)
@@ -306,6 +306,9 @@ def _leaves_no_room(clauses: Sequence[Clause]) -> bool:
     if not _is_clear(clauses):
         return False
     request = clauses[0].request
+    # One item that is on a list does not vouch for the words after it.
+    if clauses[0].tool in LIST_CHANGES and has(spelt(request.inside[1:]), "statement_openers"):
+        return False
     is_odd = has(spelt(request.inside), "orders", "speakers", "therefore", "stating_verbs")
     return (request.is_grounded or not request.inside[2:]) and not (
         is_odd and request.is_value_first

@@ -34,6 +34,8 @@ _BULLET = re.compile(r"^\s*(?:[-*•]|\d+[.)])\s+(.+)$", re.MULTILINE)
 def add(request: Request) -> Reading | None:
     _widen_to_reference(request)
     name = _list_of(request)
+    if _begins_with_a_purpose(request):
+        return request.refuse(request.call("add_to_list", list=name), request.span)
     is_continued = request.inside and request.situation.before.tool in LIST_TOOLS
     inside = spelt(request.inside)
     is_food = has(inside, "staples", "goods") and not has(inside, "placing")
@@ -52,6 +54,13 @@ def add(request: Request) -> Reading | None:
         return request.refuse(reading, doubtful)
     is_nameless = _is_new(request) and not name
     return request.ask(reading, Waiting.LIST, "household-which-list") if is_nameless else reading
+
+
+def _begins_with_a_purpose(request: Request) -> bool:
+    """Whether the value runs on from the list's name, as in "a packing list | for the trip"."""
+    start, pieces = request.span.start, request.sentence.pieces
+    follows_list = start and pieces[start - 1].word == Mark.LIST
+    return bool(follows_list) and is_a(pieces[start].word, "purposes")
 
 
 def _doubtful(request: Request, name: str | None) -> list[int]:

@@ -3,14 +3,15 @@
 import re
 from collections.abc import Iterable
 from dataclasses import replace
+from itertools import pairwise
 
 from agent_app.household.asides import without_idle_end
 from agent_app.household.frames import WEIGHTY
 from agent_app.household.grounding import named_in
 from agent_app.household.list_calls import are_plain_items, is_on_a_list
 from agent_app.household.reading import LIST_CHANGES, LIST_TOOLS, Reading, Situation, call_of
-from agent_app.household.sentence import TIMES, Pieces, Sentence, plain_words, spelt
-from agent_app.household.vocabulary import expressions, has, pattern
+from agent_app.household.sentence import TIMES, Mark, Pieces, Sentence, plain_words, spelt
+from agent_app.household.vocabulary import expressions, has, is_a, pattern
 from agent_app.lists.words import SHOPPING, ListName, fitting, items_in, list_named
 
 _LONGEST_ITEM = 4
@@ -41,6 +42,23 @@ def with_its_list(sentence: Sentence, situation: Situation) -> Sentence:
         if len(own) == 1 and not is_reminder:
             text = sentence.source[: hit.start(1)] + own[0] + sentence.source[hit.end() :]
             return Sentence.of(text, sentence.language)
+    return sentence
+
+
+def without_its_purpose(sentence: Sentence) -> Sentence:
+    """In "start a packing list for the trip with gloves", the trip is neither name nor item."""
+    pieces = sentence.pieces
+    for at, (name, word) in enumerate(pairwise(pieces), 1):
+        if not (name.word == Mark.LIST and name.value and is_a(word.word, "purposes")):
+            continue
+        for end in range(at + 2, min(at + _LONGEST_ITEM + 2, len(pieces))):
+            if ":" in sentence.gap(end) or pattern("holding").match(spelt(pieces[end:])):
+                is_plain = not has(spelt(pieces[at:end]), *WEIGHTY, "subjects", "fleet")
+                return (
+                    replace(sentence, pieces=[*pieces[:at], *pieces[end:]])
+                    if is_plain
+                    else sentence
+                )
     return sentence
 
 

@@ -38,6 +38,7 @@ timers: |
   cancel the tea timer and the egg timer => cancel_reminder(which=the tea timer), cancel_reminder(which=the egg timer)
 
 reminders: |
+  Erinnere mich bitte jeden Abend um acht an meine Augentropfen, aber nur bis zum 20. Januar => set_reminder(when=jeden Abend um acht; text=an meine Augentropfen, aber nur bis zum 20. Januar)
   Remind me at 5pm to call Mum. => set_reminder(when=at 5pm; text=call Mum)
   and remind me to call mum at five please => set_reminder(text=call mum at five)
   remind me at 8pm to take my pill every day => set_reminder(when=at 8pm; text=take my pill every day)
@@ -69,6 +70,9 @@ reminders: |
   when is grandma's birthday => agenda(about=grandma's birthday)
 
 lists: |
+  start a packing list for the ski trip with gloves, helmets and sun cream => add_to_list(items=gloves, helmets and sun cream; list=packing list)
+  make a shopping list for the party: crisps and lemons => add_to_list(items=crisps and lemons; list=shopping list)
+  erstelle eine Packliste für den Urlaub mit Zelt und Kocher => add_to_list(items=Zelt und Kocher; list=Packliste)
   add Milk, eggs and milk to the list => add_to_list(items=Milk, eggs and milk)
   add rice and milk to the packing list => add_to_list(items=rice and milk; list=packing list)
   Oh, and add Ham, jam and the tea to the list please. => add_to_list(items=Ham, jam and the tea)
@@ -130,6 +134,10 @@ two requests: |
   lösch den Timer, und der Müll muss raus => ?
 
 beside a remark: |
+  lösch die Erinnerung an die Werkstatt, hat sich erledigt => cancel_reminder(which=die Erinnerung an die Werkstatt)
+  scratch the milk, found a carton => tick_off(items=the milk)
+  take the potatoes off the list, found another bag => remove_from_list(items=the potatoes)
+  streich die Milch von der Liste, noch eine gefunden => tick_off(items=die Milch)
   Ida did the packing so wipe the whole packing list => clear_list(list=packing list)
   the cat gets her pill on Friday at 6, could you remind me => set_reminder(text=the cat gets her pill on Friday at 6)
   hold the pasta timer the water isn't boiling yet => pause_timer(which=the pasta timer)
@@ -186,6 +194,9 @@ words that change nothing: |
   well done => -
 
 slips of the finger: |
+  lösch die Erinerung an die Werkstatt, hat sich erledigt => cancel_reminder(which=die erinnerung an die Werkstatt)
+  what is 180 celcius in fahrenheit => convert_units(quantity=180 celcius; to=fahrenheit)
+  what is 350 farenheit in celsius => convert_units(quantity=350 fahrenheit; to=celsius)
   reimnd me at 9 to ring Alam => set_reminder(when=at 9; text=ring Alam)
   remind me tomorow at 9 to post the ad => set_reminder(when=tomorrow at 9; text=post the ad)
   set a timr for 5 mintues => set_timer(duration=5 minutes)

@@ -150,6 +150,7 @@ entering: trage?
 
 advised: gib
 purposes: für
+holding: mit
 naming: nenne?
 several_lists: listen
 lacking: fehlt
@@ -191,7 +192,7 @@ commenting: >-
 statement_openers: >-
   hat sich, (hab|habe|haben|brauch|brauche|brauchen) (ich|wir) (schon|nicht mehr), (ist|sind) (schon|eh|ja),
   was für ein\w* \w+$, (gabs|gab es|gibts|gibt es|hatten sie) (nicht|keine?n?),
-  (hab|habe|haben)( \w+){0,3} gefunden
+  (hab|habe|haben|noch|doch)( \w+){0,3} gefunden
 interjections: >-
   ach( so| ja| nee| übrigens)?, egal, warte, moment, ok, okay, oh( je| nein| mann)?, ups, mist, mensch, mann,
   puh, na( gut)?, also, so, danke, ja, hey, sorry, übrigens, noch was, bevor ich es vergesse,

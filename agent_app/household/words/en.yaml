@@ -225,6 +225,8 @@ creating: new, create, start
 # "Give me a packing list" asks for advice.
 advised: give, suggest, recommend, write me
 purposes: for
+# Between a list's purpose and its items.
+holding: with, containing, including, and (add|put)
 naming: call, name, called, named
 several_lists: lists
 lacking: missing
@@ -286,7 +288,8 @@ commenting: >-
 # A statement without a subject begins so.
 statement_openers: >-
   turns out, looks like, seems like, no (need|point|rush|worries), what an? \w+$, already \w+,
-  (dont|do not) need (it|that|them), (found|got|bought) (some|one|it|them|loads|plenty), they (had|have) none
+  (dont|do not) need (it|that|them), (found|got|bought) (some|one|it|them|loads|plenty), they (had|have) none,
+  found (an?|another|more|enough|NUMBER), still (have|got)
 # They open a turn, and say nothing.
 interjections: >-
   never ?mind, hang on, hold on(?! to), (no )?wait( a (sec|moment))?, ok, okay, oh( no| dear| god| yeah)?, ah,
@@ -335,7 +338,7 @@ one_product: >-
 # A slip of the finger in one of these is mended, unless it is among `no_slips`.
 carrying: >-
   remind, reminder, reminders, timer, timers, alarm, alarms, cancel, delete, remove, pause, resume, snooze,
-  shopping, list, wake, tick, add
+  shopping, list, wake, tick, add, celsius, fahrenheit
 no_slips: >-
   time, times, tier, tiers, shipping, shoping, minute, minuets, alms, alas, pase, paws, cancels
 carrying_times: >-

@@ -1,6 +1,6 @@
 ---
 # As in the English file, which supplies the units and the names that are missing here.
-degC: [°C, °C, grad celsius, grad c, grad]
+degC: [°C, °C, grad celsius, grad c, grad, grad celcius]
 degF: [°F, °F, grad fahrenheit, grad f, grad]
 mm: [mm, mm, millimetern]
 cm: [cm, cm, zentimeter, zentimetern]

@@ -100,7 +100,7 @@ reminder-all-words = all, both, everything
 reminder-plural-words = timers, reminders, alarms
 reminder-last-words = last, latest, newest
 # They say nothing about which one is meant.
-reminder-vague-words = the, my, our, a, an, that, this, it, one, of, for, about, to, called, named, and, s, any, current, running, active, upcoming
+reminder-vague-words = the, my, our, a, an, that, this, it, one, of, for, about, to, with, called, named, and, s, any, current, running, active, upcoming
 # Before and after the text of a reminder.
 reminder-opening-words = to, that, about, of, for
 # These openings stay in the text.

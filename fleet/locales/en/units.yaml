@@ -1,7 +1,8 @@
 ---
 # Pint's name for a unit: how one and several are written in an answer, then its other names.
 # A name under several units means the first that fits.
-degC: [°C, °C, c, celsius, centigrade, degrees c, degrees celsius, degree celsius, degrees centigrade, ° c, degrees, °]
+degC: [°C, °C, c, celsius, centigrade, degrees c, degrees celsius, degree celsius, degrees centigrade, ° c, degrees, °,
+       celcius, degrees celcius]
 degF: [°F, °F, f, fahrenheit, degrees f, degrees fahrenheit, degree fahrenheit, ° f, degrees, °]
 kelvin: [K, K, kelvin]
 mm: [mm, mm, millimetre, millimetres, millimeter, millimeters]

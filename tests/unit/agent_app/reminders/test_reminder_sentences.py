@@ -2,6 +2,8 @@
 
 import pytest
 
+from agent_app.reminders.questions import Question
+from agent_app.reminders.reminder import Reminder
 from agent_app.reminders.request import split, timer_name
 from tests.support.household_reader import call_in
 
@@ -44,6 +46,10 @@ REMINDERS = """
     kannst du mich um halb acht an die Tabletten erinnern | um halb acht | an die Tabletten
     erinnere mich jeden zweiten Montag um 8 an die Tonne | jeden zweiten Montag um 8 | an die Tonne
     kannst du mich um 9 daran erinnern Jo anzurufen | um 9 | Jo anzurufen
+    erinnere mich täglich um 8 an Jo, aber nur bis Freitag | täglich um 8 aber nur bis Freitag | Jo
+    erinnere mich täglich um 8 an Jod, aber erst ab Montag | täglich um 8 aber erst ab Montag | Jod
+    remind me daily at 8 to row, but only until Friday | daily at 8 but only until Friday | row
+    remind me daily at 8 to row, but only for 5 days | daily at 8 but only for 5 days | row
     weck mich morgen um halb sieben | morgen um halb sieben |"""
 TIMERS = """
     set a timer for ten minutes | ten minutes |
@@ -108,3 +114,12 @@ def test_other_sentences_reach_their_tool(tool: str) -> None:
     }
     own = {said: t if "reminder" in t or "timer" in t else "other" for said, t in found.items()}
     assert dict.fromkeys(found, tool) == own
+
+
+@pytest.mark.parametrize("answer", ["die mit der Werkstatt", "the one with the Werkstatt"])
+def test_an_answer_picks_a_reminder_by_a_word_of_its_text(answer: str) -> None:
+    own = {"kind": "reminder", "owner": "", "conversation": "main", "language": "de"}
+    texts = enumerate(["an den Arzt", "an die Werkstatt"])
+    choices = tuple(Reminder.model_validate(own | {"id": at, "text": text}) for at, text in texts)
+    question = Question(tool="cancel_reminder", arguments={}, asks="which", choices=choices)
+    assert {"which": "Werkstatt"} == question.answer_in(answer)

@@ -4,6 +4,7 @@ import { messageOf, path } from "../api/http.js";
 import { useLists } from "../api/queries.js";
 import { isHousehold, isOperator } from "../api/session.js";
 import { button, checkbox, field, iconButton } from "../components/controls.js";
+import { DayCard } from "../components/day.js";
 import { card, heading, loaded } from "../components/layout.js";
 import { dialog, toast } from "../components/overlays.js";
 import { Reminders, Timers } from "../components/reminders.js";
@@ -115,6 +116,6 @@ export const Household = () => [
   div(
     "columns",
     hasLists() && div("stack", h(Lists, null)),
-    div("stack times", h(Timers, null), h(Reminders, null), hasLists() && h(RecentChanges, null)),
+    div("stack times", h(DayCard, null), h(Timers, null), h(Reminders, null), hasLists() && h(RecentChanges, null)),
   ),
 ];

@@ -33,7 +33,7 @@ from agent_app.approvals.policy import (
 from agent_app.approvals.policy_file import PolicyFile
 from agent_app.approvals.previews import Previews
 from agent_app.approvals.queue import PREPARING, ApprovalQueue
-from agent_app.approvals.rights import may_call
+from agent_app.approvals.rights import MEMORY_TOOLS, may_call
 from agent_app.approvals.titles import titles_of
 from agent_app.approvals.tool import Arguments, Tool
 from agent_app.approvals.validation import shown, truncated, validate_arguments
@@ -151,7 +151,7 @@ class Gate:
         try:
             tool = self.tool(name)
             if not may_call(caller.role, name, in_room=caller.room is not None):
-                _require_operator(caller)
+                _require_operator(caller, name)
             if name == "cluster_logs" and not self._reads_logs(caller):
                 raise localized(Forbidden, "room-talk-read-only") if caller.room else logs_denied()
             if tool.by_hand and caller.room:  # or a guest could switch on another room's microphone
@@ -398,9 +398,10 @@ def _need(tool: Tool, given: Arguments, risk: Risk, caller: Caller) -> Need:
     return needed(Harm(risk, tool.is_harmless(given)), Source.CLICK if is_click else Source.AGENT)
 
 
-def _require_operator(caller: Caller) -> None:
+def _require_operator(caller: Caller, tool: str = "") -> None:
     if caller.role is KeyRole.HOUSEHOLD:
-        raise Forbidden(translate("people-not-the-fleet", caller.language))
+        subject = "memory" if tool in MEMORY_TOOLS else "fleet"
+        raise Forbidden(translate(f"people-not-the-{subject}", caller.language))
     if caller.role is not KeyRole.OPERATOR and caller.room:
         raise Forbidden(translate("room-talk-read-only", caller.language))
     if caller.role is not KeyRole.OPERATOR:

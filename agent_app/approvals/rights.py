@@ -25,6 +25,7 @@ HOUSEHOLD_TOOLS = _PERSONAL | {
     *("tell_person", "send_list"),
 }
 ROOM_TOOLS = VIEWER_TOOLS | HOUSEHOLD_TOOLS | {"vision"}
+MEMORY_TOOLS = frozenset({"remember", "recall", "forget", "amend_memory"})
 
 
 def may_call(role: KeyRole, tool: str, *, in_room: bool = False) -> bool:

@@ -1,25 +1,46 @@
 """The reader of what is meant for a person: a message, a list to send, or a reminder."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 
 from agent_app.conversation.decision import Candidate, Source
 from agent_app.conversation.dialogue.moves import Move
+from agent_app.conversation.dialogue.thread import LIFETIME
 from agent_app.conversation.sentence import Sentence, once
-from agent_app.household.addressing import Addressed, Wish, addressed
-from agent_app.household.reading import Before, call_of
+from agent_app.household.addressing import EVERYONE, ME, Addressed, Wish, addressed
+from agent_app.household.reading import LIST_TOOLS, Before, call_of
 from agent_app.intents.results import Match, Plan, edited
 from agent_app.reminders.book import owner_of
+from agent_app.reminders.people import Person
+from agent_app.reminders.reminder import announcement, for_chat, is_untrusted
 from fleet.base.messages import translate
 
 
 @once
 async def read_people(sentence: Sentence) -> Candidate | None:
-    people = sentence.sources.household.people
+    people = sentence.sources.household.reminders.people
     is_for_a_room = sentence.command and sentence.command.tool == "tell_room"
     if people is None or is_for_a_room or not sentence.turn.caller.is_of_the_house:
         return None
-    if (found := addressed(sentence.text, [each.name for each in people.all()])) is None:
-        return None
+    known = people.all()
+    found = addressed(sentence.text, [each.name for each in known])
+    if found and EVERYONE in found.people:
+        found = _for_everyone(sentence, found, known)
+    return await _candidate_of(sentence, found) if found else None
+
+
+def _for_everyone(
+    sentence: Sentence, found: Addressed, known: Sequence[Person]
+) -> Addressed | None:
+    """All but the speaker, with the operators as one. "Tell everyone on pc-1" is the fleet's."""
+    own = owner_of(sentence.turn.role, sentence.turn.requester)
+    others = {each.owner: each.name for each in known if each.owner != own}
+    machine = sentence.sources.matcher.machine_in(sentence.text, sentence.site.machines)
+    is_ours = others and not (sentence.command or machine)
+    return replace(found, people=[*others.values()]) if is_ours else None
+
+
+async def _candidate_of(sentence: Sentence, found: Addressed) -> Candidate | None:
     language = found.language
     match found.wish:
         case Wish.MESSAGE:
@@ -28,8 +49,34 @@ async def read_people(sentence: Sentence) -> Candidate | None:
             return _calling(found, [call_of("send_list", language, list=found.text)])
         case Wish.REMINDER:
             return await _reminding(sentence, found)
+        case Wish.AGAIN:
+            return _again(sentence, found)
+        case Wish.INBOX:
+            return await _inbox(sentence, language)
         case Wish.UNCLEAR:
             return _unclear(found)
+
+
+def _again(sentence: Sentence, found: Addressed) -> Candidate | None:
+    last = sentence.thread.last
+    is_recent = last.steps and last.has_result and sentence.turn.said_at - last.at <= LIFETIME
+    call = last.steps[-1] if is_recent else None
+    if call and call.tool == "tell_person" and ME not in found.people:
+        return _calling(found, [call_of(call.tool, found.language, text=call.arguments["text"])])
+    if call and call.tool in {*LIST_TOOLS, "send_list"}:
+        name = call.arguments.get("list")
+        return _calling(found, [call_of("send_list", found.language, list=name)])
+    return None if found.people == [ME] else _unclear(found)
+
+
+async def _inbox(sentence: Sentence, language: str) -> Candidate:
+    """The messages that the speaker has not dismissed."""
+    turn, book = sentence.turn, sentence.sources.household.reminders
+    own = await book.listing(owner_of(turn.role, turn.requester))
+    found = [each for each in own if each.is_message]
+    texts = [announcement(for_chat(each), book.now(), language) for each in found]
+    move = Move(text="\n\n".join(texts) or translate("people-no-messages", language))
+    return Candidate(Source.HOUSEHOLD, move=move, meta={"untrusted": any(map(is_untrusted, found))})
 
 
 async def _reminding(sentence: Sentence, found: Addressed) -> Candidate | None:

@@ -17,6 +17,8 @@ from fleet.home.keys import OWNER
 
 ME = ""
 """The speaker, among the people of a request."""
+EVERYONE = ":"
+"""No key has a colon in its name."""
 _LONGEST = 2_000
 _LONGEST_TIME = 60
 
@@ -24,11 +26,14 @@ _LONGEST_TIME = 60
 class _Words(Strict):
     me: str
     owner: str
+    everyone: str
     article: str
     joint: str
     polite: str
     closing: str
     lists: tuple[str, ...]
+    again: tuple[str, ...]
+    inbox: tuple[str, ...]
     messages: tuple[str, ...]
     opening: str
     timed: str
@@ -46,6 +51,9 @@ class Wish(Enum):
     MESSAGE = auto()
     LIST = auto()
     REMINDER = auto()
+    AGAIN = auto()
+    """What the last turn sent, or the list that it was about."""
+    INBOX = auto()
     UNCLEAR = auto()
     """It lacks its message, names a stranger too, or holds a second request."""
 
@@ -66,7 +74,7 @@ def addressed(text: str, names: Collection[str]) -> Addressed | None:
     if len(said) > _LONGEST:
         return None
     grammars = [_Grammar(code, words, names) for code, words in _languages().items()]
-    readings = (_Grammar.sent_list, _Grammar.message, _Grammar.reminder)
+    readings = (_Grammar.sent_list, _Grammar.short, _Grammar.message, _Grammar.reminder)
     return next(filter(None, (reading(g, said) for reading in readings for g in grammars)), None)
 
 
@@ -86,6 +94,14 @@ class _Grammar:
         for found in self._whole(forms, said.rstrip(".!?")):
             if is_list_name(found["text"], self.language):
                 return Addressed(Wish.LIST, self._people(found), found["text"], self.language)
+        return None
+
+    def short(self, said: str) -> Addressed | None:
+        for wish, forms in (Wish.AGAIN, self.words.again), (Wish.INBOX, self.words.inbox):
+            closed = [form + self.words.closing for form in forms]
+            if found := next(self._whole(closed, said.rstrip(".!?")), None):
+                people = self._people(found) if wish is Wish.AGAIN else [ME]
+                return Addressed(wish, people, "", self.language)
         return None
 
     def message(self, said: str) -> Addressed | None:
@@ -132,13 +148,18 @@ class _Grammar:
         """The longest name comes first. "Anna's mother" is not Anna."""
         spellings = {each for name in self.names for each in (name, fold(name))}
         names = map(re.escape, sorted(spellings, key=lambda name: (-len(name), name)))
-        return rf"(?:{'|'.join([*names, self.words.me, self.words.owner])})(?![\w'’-])"
+        others = (self.words.me, self.words.owner, self.words.everyone)
+        return rf"(?:{'|'.join([*names, *others])})(?![\w'’-])"
 
     def _people(self, found: re.Match[str]) -> list[str]:
         """Their names as the keys have them, each once."""
         known = {fold(name): name for name in self.names}
-        people = [
-            ME if re.fullmatch(self.words.me, word, re.IGNORECASE) else known.get(fold(word), OWNER)
-            for word in re.findall(rf"(?i)(?<!\w){self._anybody}", found["people"])
-        ]
-        return [*dict.fromkeys(people)]
+
+        def meant(word: str) -> str:
+            if re.fullmatch(self.words.me, word, re.IGNORECASE):
+                return ME
+            is_owner = re.fullmatch(self.words.owner, word, re.IGNORECASE)
+            return known.get(fold(word), OWNER if is_owner else EVERYONE)
+
+        words = re.findall(rf"(?i)(?<!\w){self._anybody}", found["people"])
+        return [*dict.fromkeys(map(meant, words))]

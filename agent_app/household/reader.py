@@ -27,7 +27,7 @@ class Household:
 
     def __init__(self, embedder: Embedder, cache: Path, lists: Lists, reminders: Reminders) -> None:
         self._scores = Scores(embedder, cache)
-        self._lists, self._reminders, self.people = lists, reminders, reminders.people
+        self._lists, self.reminders = lists, reminders
 
     async def read(
         self, text: str, language: str, before: Before, *, owner: str, machines: Sequence[str] = ()
@@ -36,8 +36,8 @@ class Household:
         is_too_long = len(text) > LONGEST_SENTENCE
         said = f"{text[:_ENDS]} {text[-_ENDS:]}" if is_too_long else text
         sentence = await asyncio.to_thread(Sentence.of, said, language)
-        own, lists = await self._reminders.managed(owner), await self._lists.all()
-        situation = Situation(self._reminders.now(), own, lists, machines, before)
+        own, lists = await self.reminders.managed(owner), await self._lists.all()
+        situation = Situation(self.reminders.now(), own, lists, machines, before)
         reading = await (await self._ready()).read(sentence, situation)
         if is_too_long and reading and any(call.tool in CHANGES for call in reading.calls):
             limit = translate("household-too-long", language, most=LONGEST_SENTENCE)
@@ -60,7 +60,7 @@ class Household:
         if not any(call.tool in CHANGES for call in calls):
             return ""
         sentence = await asyncio.to_thread(Sentence.of, text[:LONGEST_SENTENCE], language)
-        situation = Situation(self._reminders.now(), (), await self._lists.all(), machines)
+        situation = Situation(self.reminders.now(), (), await self._lists.all(), machines)
         return await objection(await self._ready(), sentence, situation, calls, is_whole=is_whole)
 
     async def prepare(self) -> None:

@@ -13,7 +13,7 @@ from fleet.base.frozen import Frozen
 from fleet.base.messages import translate, word_list
 from fleet.base.times.rules import Rule
 from fleet.base.times.wording import describe_moment, describe_rule
-from fleet.home.keys import OWNER, room_in
+from fleet.home.keys import OWNER, is_operator, room_in
 
 Kind = Literal["timer", "reminder"]
 OPERATORS = ""
@@ -113,6 +113,12 @@ def as_local(at: datetime, now: datetime) -> datetime:
     """Without a zone, unless the clock shows that time twice and this is the second."""
     local = at.astimezone(now.tzinfo)
     return at.astimezone(UTC) if local.fold else local.replace(tzinfo=None)
+
+
+def is_untrusted(reminder: Reminder) -> bool:
+    """Whether the operators have its text from a key without their rights."""
+    is_theirs = reminder.owner == OPERATORS
+    return is_theirs and bool(reminder.sender) and not is_operator(reminder.sender)
 
 
 def for_chat(reminder: Reminder) -> Reminder:

@@ -12,7 +12,7 @@ from typing import Any
 
 from agent_app.records import Caller, room_conversation
 from agent_app.reminders.book import Reminders, is_person, owner_of
-from agent_app.reminders.reminder import Reminder, Ring, announcement, for_chat, title
+from agent_app.reminders.reminder import Reminder, Ring, announcement, for_chat, is_untrusted, title
 from fleet.base.messages import join_and, translate
 
 RING = "reminder"
@@ -49,6 +49,7 @@ class Ringer:
         await self.reminders.ring_due()
         for each, ring in await self.reminders.owing("owes_notice"):
             meta = {"key": _key(each, ring), RING: each.id}
+            meta |= {"untrusted": True} if is_untrusted(each) else {}
             await self.tell(each.conversation, self._text(for_chat(each), ring), meta)
             await self.reminders.delivered(each, ring, "owes_notice")
 

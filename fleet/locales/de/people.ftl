@@ -1,4 +1,5 @@
 people-not-the-fleet = Nach den Computern kann nur fragen, wer Muster verwaltet. Dir helfe ich mit Listen, Erinnerungen, Nachrichten und deinem Tag.
+people-not-the-memory = Meine Notizen kann nur der Besitzer ändern oder durchsuchen. Erzähl es mir einfach, etwa „mein Spind hat den Code 12“, und frag später danach.
 people-route-denied = Der Schlüssel { $name } hat die Rolle „household“ und damit nur den Chat, die Listen, die Erinnerungen und den Tag.
 people-route-denied-remedy = Bitte die Person darum, die Muster verwaltet, oder um einen Schlüssel mit einer anderen Rolle.
 people-conversation-denied = Dieses Gespräch gehört einer Person aus dem Haushalt.
@@ -44,6 +45,7 @@ people-own-sent = Unterwegs auf dein Handy: { $what }.
 people-own-failed = Dein Benachrichtigungsdienst hat sie nicht angenommen. Hier ist { $what }:
 people-own-no-address = Dein Handy erreiche ich noch nicht. Wer Muster verwaltet, kann es unter Einstellungen → Schlüssel verbinden. Hier ist { $what }:
 people-own-no-service = Dein Handy erreiche ich noch nicht. Verbinde es unter Einstellungen → Benachrichtigungen. Hier ist { $what }:
+people-no-messages = Für dich wartet keine Nachricht.
 people-list-empty = Auf der { $list } ist nichts offen, also habe ich nichts gesendet.
 people-list-too-long = Die { $list } ist zu lang zum Senden. Sie steht auf der Seite unter Listen.
 people-too-long = Ich habe nichts gesendet: Eine Nachricht darf höchstens { $most } Zeichen haben.

@@ -1,4 +1,5 @@
 people-not-the-fleet = Only the owner can ask about the computers. I can help you with lists, reminders, messages and your day.
+people-not-the-memory = Only the owner can change or search my notes. Just tell me a fact, such as “my locker code is 12”, and ask for it later.
 people-route-denied = The key { $name } has the role household, which has only the chat, the lists, the reminders and the day.
 people-route-denied-remedy = Ask the owner to do it, or for a key with another role.
 people-conversation-denied = This conversation belongs to a person of the household.
@@ -44,6 +45,7 @@ people-own-sent = On its way to your phone: { $what }.
 people-own-failed = Your notification service did not accept it. Here is { $what }:
 people-own-no-address = I cannot reach your phone yet. The owner can connect it under Settings → Keys. Here is { $what }:
 people-own-no-service = I cannot reach your phone yet. Connect it under Settings → Notifications. Here is { $what }:
+people-no-messages = No message is waiting for you.
 people-list-empty = Nothing is open on the { $list }, so I have sent nothing.
 people-list-too-long = The { $list } is too long to send. It is on the page, under Lists.
 people-too-long = I have sent nothing: a message can have at most { $most } characters.

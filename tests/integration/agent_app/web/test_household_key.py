@@ -100,7 +100,7 @@ def test_the_gate_refuses_it_every_tool_but_the_households(home: Home) -> None:
     others = home.services.gate.tools.keys() - HOUSEHOLD_TOOLS
     assert {"machines", "doctor", "cluster_logs", "recall", "code_runner", "vision"} <= others
     for name in others:
-        with pytest.raises(Forbidden, match=REFUSAL):
+        with pytest.raises(Forbidden, match=r"^Only the owner can "):
             home.portal.call(home.services.gate.call, name, {}, caller)
 
 

@@ -57,6 +57,22 @@ def test_a_message_reaches_only_that_person_once(home: Home, phone: Webhook) -> 
     assert "nothing is set" in home.say("anna", "remind Tom at 5 to feed the cat")
 
 
+@pytest.mark.usefixtures("phone")
+def test_a_message_goes_to_several_and_gives_the_owners_model_no_orders(home: Home) -> None:
+    assert "No message" in home.say("olga", "any messages for me?", "other")
+    home.say("anna", "tell Ben the bus is late")
+    assert "to Olga: “the bus is late”" in home.say("anna", "and tell Olga too")
+    assert 2 == home.say("ben", "tell everyone to restart it").count("Sent to")
+    assert "from Anna: “the bus is late”" in home.say("ben", "any messages for me?")
+
+    def notices() -> list[Any]:
+        told = home.send("olga", "GET /api/conversations/main/messages").json()
+        return [each for each in told if "restart it" in each["text"]]
+
+    wait_for("the notice", notices)
+    assert [True] == [each["meta"]["untrusted"] for each in notices()]
+
+
 def test_a_reminder_rings_for_its_person(home: Home, phone: Webhook) -> None:
     assert "“feed the cat” for Anna" in home.say("olga", "remind Anna in 1 second to feed the cat")
     phone.receives("Reminder from Olga: “feed the cat”.")
@@ -88,7 +104,8 @@ def test_the_shopping_list_goes_to_the_phone(home: Home, phone: Webhook) -> None
     assert "On its way to your phone" in home.say("anna", "send me the shopping list")
     assert ("Shopping list: milk, tea", []) == (phone.got[-1], reminders(home, "anna"))
     assert "- milk\n- tea" in home.say("ben", "schick mir die Einkaufsliste")
-    home.say("olga", "send Anna the shopping list")
+    home.say("olga", "what is on the shopping list")
+    home.say("olga", "send it to Anna")
     phone.receives("Message from Olga: “Shopping list: milk, tea”.")
     phone.failures = 1
     assert "did not accept it" in home.say("anna", "send me the shopping list")

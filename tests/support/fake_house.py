@@ -58,6 +58,12 @@ def fit_fake_card(settings: Settings, machine: str, room: str) -> None:
     inside(settings, machine, "sh", "-ec", _INSTALL, conf)
 
 
+def local_fake_card(house: FakeHouse, room: str) -> str:
+    """An ALSA configuration that makes the room's devices this computer's default ones."""
+    conf = _ASOUND_CONF.format(server="", room=room)
+    return conf.replace('"tcp:"', f'"{house.environment["PULSE_SERVER"]}"')
+
+
 @cache
 def espeak(text: str, voice: str = "en-us") -> bytes:
     """Unlike Piper's voices, this one says the wake word the same way each time."""
@@ -143,8 +149,11 @@ class FakeHouse:
 
 
 @contextmanager
-def fake_house(settings: Settings, echoes: Mapping[str, Sequence[str]]) -> Iterator[FakeHouse]:
-    """`echoes` names each room, and the rooms whose microphones hear its speaker undamped."""
+def fake_house(lab: Settings | None, echoes: Mapping[str, Sequence[str]]) -> Iterator[FakeHouse]:
+    """`echoes` names each room, and the rooms whose microphones hear its speaker undamped.
+
+    Without the settings of a laboratory, only this computer reaches the air.
+    """
     with ExitStack() as stack:
         folder = Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="muster-house-")))
         house = FakeHouse(list(echoes), folder)
@@ -158,9 +167,10 @@ def fake_house(settings: Settings, echoes: Mapping[str, Sequence[str]]) -> Itera
             stack.callback(process.kill)
             return process
 
-        server = ["ip", "netns", "exec", lab_names(settings.home).netns, "pulseaudio", "-n"]
+        server = ["ip", "netns", "exec", lab_names(lab.home).netns] if lab else []
+        server += ["pulseaudio", "-n"]
         server += ["--exit-idle-time=-1", "--use-pid-file=no", "--disable-shm", "--log-level=error"]
-        modules = _modules(house, echoes, lab_subnet(settings).gateway)
+        modules = _modules(house, echoes, lab_subnet(lab).gateway if lab else "")
         start([*server, *(f"--load=module-{module}" for module in modules)])
         wait_for("PulseAudio's socket", (folder / "socket").exists)
         tape = stack.enter_context(house.tape.open("wb"))
@@ -187,7 +197,8 @@ def _modules(house: FakeHouse, echoes: Mapping[str, Sequence[str]], address: str
             f"remap-source source_name={room}_microphone master=air.monitor remix=no channels=1 "
             f"master_channel_map={house.positions([f'{room}_microphone'])} channel_map=mono"
         )
-    yield f"native-protocol-tcp listen={address} auth-anonymous=1"
+    if address:
+        yield f"native-protocol-tcp listen={address} auth-anonymous=1"
     yield f"native-protocol-unix socket={house.tape.with_name('socket')} auth-anonymous=1"
 
 

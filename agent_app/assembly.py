@@ -66,6 +66,8 @@ from agent_app.tools.backups import BackupTools
 from agent_app.tools.clock import clock_tool
 from agent_app.tools.cluster import local_model
 from agent_app.tools.cluster import status as cluster_members
+from agent_app.tools.drawer.store import Drawer
+from agent_app.tools.drawer.tool import DrawerTools
 from agent_app.tools.history import HistoryTools
 from agent_app.tools.intercom import Intercom
 from agent_app.tools.lists import ListTools
@@ -193,6 +195,7 @@ async def assembled(settings: Settings) -> AsyncIterator[Services]:
             household=household,
             memory=memory,
             recollection=Recollection(memory, reminders, lists),
+            drawer=Drawer(store, embedder, settings),
             gate=gate,
             approval_queue=approval_queue,
             dialogue=Dialogue(
@@ -280,6 +283,7 @@ async def assembled(settings: Settings) -> AsyncIterator[Services]:
             speech=speech,
             lists=lists,
             reminders=reminders,
+            drawer=sources.drawer,
         )
         await _start(stack, services, follow_ups)
         yield services
@@ -294,6 +298,7 @@ async def _start(stack: AsyncExitStack, services: Services, follow_ups: FollowUp
     await stack.enter_async_context(repeating(services.journal.expire, 60))
     await services.memory.start()
     stack.push_async_callback(services.memory.close)
+    stack.push_async_callback(services.drawer.meaning.close)
     await services.router.start()
     stack.push_async_callback(services.router.stop)
     flows = FlowTools(services.prefect, services.watcher, services.api, settings)
@@ -421,6 +426,7 @@ def own_tools(services: Services) -> list[Tool]:
         calculate,
         convert_units,
         *dates.make_tools(settings),
+        *DrawerTools(services.drawer).tools(),
         attachment_tool(services.router, services.hub, redact),
     ]
 

@@ -3,7 +3,7 @@
 MusterError
 ├── ToolFailed        the tool ran and did not do its work
 ├── ToolRefused       the call was not allowed, or its arguments do not fit
-├── UnknownTool, UnknownApproval, UnknownSnapshot, UnknownMemory, UnknownReminder
+├── UnknownTool, UnknownApproval, UnknownSnapshot, UnknownMemory, UnknownReminder, UnknownLetter
 ├── AlreadyDecided    an approval is decided once
 ├── ApprovalsOpen     not while an approval is open
 ├── ChallengeFailed   the name typed is not the machine's
@@ -51,6 +51,11 @@ class UnknownMemory(MusterError):
 class UnknownReminder(MusterError):
     slug = "unknown-reminder"
     title = "There is no such timer or reminder"
+
+
+class UnknownLetter(MusterError):
+    slug = "unknown-letter"
+    title = "There is no such letter"
 
 
 class BadSnapshot(InvalidRequest):

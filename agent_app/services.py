@@ -28,6 +28,7 @@ from agent_app.speech.engines import SpeechEngines
 from agent_app.storage.debug import DebugRecord
 from agent_app.storage.store import Store
 from agent_app.tools.backups import KitGrants
+from agent_app.tools.drawer.store import Drawer
 from agent_app.tools.intercom import Speakers
 from agent_app.tools.undo_household import household_journal
 from agent_app.undo.journal import Journal
@@ -61,6 +62,7 @@ class Services:
     speech: SpeechEngines
     reminders: Reminders
     lists: Lists
+    drawer: Drawer
     speakers: Speakers = field(default_factory=dict)
     chimes: dict[str, Callable[[], None]] = field(default_factory=dict)
     """For each connected room, a function that plays a sound there at once."""

@@ -44,6 +44,7 @@ BENCHMARKS: dict[str, Callable[[], Iterable[Figure]]] = {
     "idle": _module("idle"),
     "idle-fleet": _module("idle_fleet"),
     "recall": _module("recall"),
+    "drawer": _module("drawer"),
     "relevance": _module("relevance"),
     "intents": _module("intents"),
     "understanding": _module("understanding"),

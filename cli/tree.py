@@ -62,6 +62,7 @@ _PLACES = {
     "assets": "commands.assets.app",
     "stick": "commands.stick.stick",
     "model": "commands.model.app",
+    "drawer": "commands.drawer.app",
     "memory": "commands.memory.app",
 }
 if IS_INSTALLED:  # a package has no tests

@@ -15,6 +15,8 @@ from agent_app.errors import ToolRefused
 from agent_app.intents.results import Ambiguity, Match
 from agent_app.sandbox.workspaces import Workspace
 from agent_app.tools.attachments.passages import keywords, share_found, words_of
+from agent_app.tools.attachments.values import has_kind
+from agent_app.tools.drawer.words import read_question, searchable
 from fleet.base.messages import fold
 
 READ = "read_attachment"
@@ -22,6 +24,8 @@ _LONGEST_QUESTION = 2_000
 # For so long after a file was attached or read, a question need not mention it.
 _RECENT_SECONDS = 30 * 60
 _LEAST_SHARE = 0.5
+# "Who", "where" and "how many" may ask what a picture shows.
+_ALSO_SEEN = frozenset({"person", "place", "count"})
 
 
 @dataclass(frozen=True)
@@ -43,11 +47,35 @@ class Attached:
         if not (self.written and turn.by_operator) or len(turn.text) > _LONGEST_QUESTION:
             return None
         tool = found.tool if found else "recall"
+        if tool == "recall" and (name := await self._photographed(turn, topic_of)):
+            return name
         if name := self._named_in(turn.text):
             is_free = tool in {READ, "recall", "read_file", "search_manual"}
             return name if is_free and not (await topic_of()).names_fleet else None
         is_open = tool == "recall" or (tool == READ and not (found and found.arguments))
         return await self._implied_by(turn, topic_of) if is_open else None
+
+    async def _photographed(
+        self, turn: Turn, topic_of: Callable[[], Awaitable[Topic]]
+    ) -> str | None:
+        """The picture, named or just attached, whose text has what a question asks for."""
+        said, (newest, since) = fold(turn.text), next(iter(self.written.items()))
+        name = next((each for each in self.written if fold(each) in said), None)
+        is_recent = turn.said_at.timestamp() - since <= _RECENT_SECONDS
+        name = name or (newest if is_recent else None)
+        if name is None or is_document(name) or not _asks(rest := said.replace(fold(name), " ")):
+            return None
+        asked = read_question(rest)
+        kinds = [each for each in asked.kinds if each not in _ALSO_SEEN]
+        if not (kinds or asked.has("letter")) or (await topic_of()).names_fleet:
+            return None
+        with suppress(ToolRefused):  # it is no picture of a text
+            text = "\n".join((await read_document(self.workspace, name)).pages)
+            words = searchable(text)
+            known = [bool(each.found_in(words)) for each in asked.subjects]
+            has_value = not kinds or any(has_kind(each, text) for each in kinds)
+            return name if has_value and sum(known) >= _LEAST_SHARE * len(known) else None
+        return None
 
     def _named_in(self, text: str) -> str | None:
         """The document that a question, or a request to read, calls by its name."""
@@ -79,15 +107,15 @@ class Attached:
         leans = is_unread or len(asked) <= 1 or not words_of("pointing").isdisjoint(words)
         if is_next and leans and not (topic.stands_alone or topic.has_fleet_words):
             return name
-        share = await self._share_found([word for word in asked if not word.isdigit()], name)
-        is_meant = (is_next and share == 1) if topic.has_fleet_words else share > _LEAST_SHARE
-        return name if is_meant else None
-
-    async def _share_found(self, words: list[str], name: str) -> float:
-        with suppress(ToolRefused):
+        try:
             document = await read_document(self.workspace, name)
-            return await asyncio.to_thread(share_found, words, document)
-        return 0
+        except ToolRefused:  # the tool says why, in place of a model's guess
+            is_meant = is_next and is_unread and not topic.has_fleet_words
+        else:
+            sought = [word for word in asked if not word.isdigit()]
+            share = await asyncio.to_thread(share_found, sought, document)
+            is_meant = (is_next and share == 1) if topic.has_fleet_words else share > _LEAST_SHARE
+        return name if is_meant else None
 
     def _in_focus(self) -> tuple[str | None, float]:
         """The document that was attached or read last, and when."""

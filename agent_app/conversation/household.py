@@ -14,7 +14,8 @@ _SUBJECTS = {
     "LIST": "add_to_list replace_on_list tick_off untick remove_from_list clear_list read_list "
     "find_on_list show_lists undo_household confirm_deletion",
     "MEMORY": "remember amend_memory forget",
-    "FILE": "read_attachment",
+    "MESSAGE": "tell_person send_list",
+    "FILE": "read_attachment keep_letter search_drawer",
     "RUN": "code_runner",
     "NUMBER": "calculate convert_units count_days add_to_date",
 }

@@ -21,6 +21,7 @@ from agent_app.conversation.dialogue.references import HERE
 from agent_app.conversation.dialogue.steps import selection_of
 from agent_app.conversation.dialogue.undo import UNDO
 from agent_app.conversation.dialogue.words import has, is_only
+from agent_app.conversation.drawer_reading import asks_to_keep, read_drawer
 from agent_app.conversation.household_reading import read_household, read_memory
 from agent_app.conversation.parsing import as_variant, variants_of
 from agent_app.conversation.people_reading import read_people
@@ -77,9 +78,7 @@ async def is_exact(sentence: Sentence) -> bool:
         return True
     if await read_household(sentence) or await _undoes_at_home(sentence):
         return True
-    # A model that is told a file's name can choose its own tool for it.
-    name = await _attached(sentence)
-    return name is not None and name not in text
+    return bool(await _attached(sentence) or await read_drawer(sentence))
 
 
 async def _challenge(sentence: Sentence) -> Candidate | None:
@@ -93,7 +92,7 @@ async def _code(sentence: Sentence) -> Candidate | None:
 
 
 async def _attachment(sentence: Sentence) -> Candidate | None:
-    name = await _attached(sentence)
+    name = None if await asks_to_keep(sentence) else await _attached(sentence)
     return _literally(sentence, READ, READ, question=sentence.text, name=name) if name else None
 
 
@@ -261,6 +260,7 @@ READERS: dict[str, Reader] = {
     "people": read_people,
     "code": _code,
     "attachment": _attachment,
+    "drawer": read_drawer,
     "memory": read_memory,
     "household": read_household,
     "free text": _free_text,

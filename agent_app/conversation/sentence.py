@@ -22,6 +22,7 @@ from agent_app.intents.selections import Site
 from agent_app.intents.tokens import Tokens, clean
 from agent_app.memory.facts import Memory
 from agent_app.records import Approval, Message
+from agent_app.tools.drawer.store import Drawer
 from agent_app.tools.query.question import parse_question
 from agent_app.tools.recollection import Recollection
 from fleet.health.conditions import Status
@@ -40,6 +41,7 @@ class Sources:
     household: Household
     memory: Memory
     recollection: Recollection
+    drawer: Drawer
     gate: Gate
     approval_queue: ApprovalQueue
     dialogue: Dialogue

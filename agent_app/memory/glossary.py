@@ -8,6 +8,7 @@ from collections import defaultdict
 from dataclasses import dataclass
 from functools import cache
 from pathlib import Path
+from typing import Any
 
 import yaml
 
@@ -47,7 +48,7 @@ class Glossary:
 @cache
 def glossary() -> Glossary:
     """The first call blocks."""
-    file = yaml.safe_load(Path(__file__).with_suffix(".yaml").read_bytes())
+    file = _file()
     entries = [(group, e) for group, text in file["words"].items() for e in text.split("|")]
     words = {language: defaultdict[str, Senses](frozenset) for language in file["languages"]}
     for number, (_, entry) in enumerate(entries):
@@ -59,6 +60,17 @@ def glossary() -> Glossary:
         for name in file["words"]
     }
     return Glossary({code: dict(known) for code, known in words.items()}, file["endings"], groups)
+
+
+def synonym_groups() -> list[list[str]]:
+    """Each entry's words in all languages, as they are written, without the `light` ones."""
+    groups = (text for name, text in _file()["words"].items() if name != "light")
+    return [entry.replace("=", " ").split() for text in groups for entry in text.split("|")]
+
+
+@cache
+def _file() -> dict[str, Any]:
+    return yaml.safe_load(Path(__file__).with_suffix(".yaml").read_bytes())
 
 
 def parts_of(word: str, language: str) -> tuple[Senses, ...]:

@@ -9,7 +9,7 @@ from agent_app.web.problems import PROBLEMS, FileTooLarge
 from fleet.base.web import boundary
 from standalone.base.errors import MusterError
 
-_UPLOAD = "/api/upload"
+_UPLOADS = ("/api/upload", "/api/drawer")
 # Conversations need only text; pictures use the gateway, and snapshots the import.
 BODY_BYTES = 256 * 1024
 LARGER_BODIES: Mapping[str, int] = {
@@ -18,7 +18,7 @@ LARGER_BODIES: Mapping[str, int] = {
     "/v1/audio/transcriptions": 25 * 1024 * 1024,
     # Twice the limit of a job file, so that its routes can name that.
     **{f"/api/job-files/{name}": 9 * 1024 * 1024 for name in ("text", "variables", "plan")},
-    _UPLOAD: FILE_LIMIT + 1024 * 1024,
+    **dict.fromkeys(_UPLOADS, FILE_LIMIT + 1024 * 1024),
 }
 # Their routes read the body in pieces and limit it themselves.
 STREAMED = frozenset({"/api/state/import", "/api/application-file"})
@@ -49,7 +49,7 @@ class BodyLimit(boundary.BodyLimit):
         super().__init__(app, _limit_of, seconds=seconds)
 
     def too_large(self, path: str, limit: int) -> MusterError:
-        is_file = path.rstrip("/") == _UPLOAD
+        is_file = path.rstrip("/") in _UPLOADS
         return FileTooLarge(FILE_LIMIT) if is_file else super().too_large(path, limit)
 
 

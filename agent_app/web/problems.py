@@ -88,6 +88,7 @@ STATUS: Mapping[type[MusterError], int] = {
     errors.UnknownTool: 404,
     errors.UnknownMemory: 404,
     errors.UnknownReminder: 404,
+    errors.UnknownLetter: 404,
     UnknownFile: 404,
     UnknownKey: 404,
     clients.NotFound: 404,

@@ -97,13 +97,14 @@ class Link:
 
     def get(self, path: str, **params: Any) -> Any:
         """Send a GET request and decode the response. Raises AgentRefused and SetupFailed."""
-        return self._ask("GET", path, params=params)
+        return self.ask("GET", path, params=params)
 
     def post(self, path: str, body: Mapping[str, Any] | None = None) -> Any:
         """Send a POST request and decode the response. Raises AgentRefused and SetupFailed."""
-        return self._ask("POST", path, json=dict(body) if body is not None else None)
+        return self.ask("POST", path, json=dict(body) if body is not None else None)
 
-    def _ask(self, method: str, path: str, **parts: Any) -> Any:
+    def ask(self, method: str, path: str, **parts: Any) -> Any:
+        """Send a request with httpx's `parts`, and decode the response. Raises like `get`."""
         try:
             answer = self._http.request(method, path, **parts)
         except (httpx.TransportError, httpx.InvalidURL) as error:

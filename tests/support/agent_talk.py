@@ -24,6 +24,7 @@ from agent_app.memory.embedder import LazyEmbedder
 from agent_app.memory.facts import Memory
 from agent_app.records import ApprovalState, Message, Origin, Role
 from agent_app.reminders.book import Reminders
+from agent_app.tools.drawer.store import Drawer
 from agent_app.tools.recollection import Recollection
 from catalogue.operation import Risk
 from fleet.home.keys import KeyRole
@@ -58,6 +59,7 @@ def sources_in(
         household=Household(embedder, home, lists, reminders),
         memory=memory,
         recollection=Recollection(memory, reminders, lists),
+        drawer=Drawer(room.store, embedder, room.settings),
         gate=gate,
         approval_queue=queue,
         dialogue=Dialogue(MATCHER, model, gate, queue, memory, tuple, undoer),

@@ -38,6 +38,7 @@ from agent_app.services import Services
 from agent_app.speech.engines import SpeechEngines
 from agent_app.storage.debug import DebugRecord
 from agent_app.storage.store import Store
+from agent_app.tools.drawer.store import Drawer
 from agent_app.web_server import WebServer
 from catalogue.operation import Risk
 from clients.muster_api import MusterApi
@@ -244,6 +245,7 @@ class WebStage:
             speech=SpeechEngines(settings),
             lists=Lists(self.store, self.hub, self.gate.redact),
             reminders=Reminders(self.store, self.hub, lambda: datetime.now(settings.zone)),
+            drawer=Drawer(self.store, self.memory.embedder, settings),
             # Only voice calls use these, and their tests run the whole agent.
             pipelines=cast("Any", None),
             machine_names=cast("Any", None),

@@ -47,7 +47,7 @@ def unconnected_tools(settings: Settings) -> list[Tool]:
         watcher=SimpleNamespace(reports={}),
         memory=SimpleNamespace(embedder=None),
         **dict.fromkeys(("snapshots", "debug", "hub", "kit_grants", "approval_queue", "store")),
-        **dict.fromkeys(("lists", "reminders", "journal", "speakers", "chimes")),
+        **dict.fromkeys(("lists", "reminders", "journal", "speakers", "chimes", "drawer")),
     )
     return own_tools(cast("Any", parts))
 

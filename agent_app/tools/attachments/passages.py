@@ -59,7 +59,7 @@ def best_passages(passages: Sequence[Passage], words: Sequence[str], size: float
     scores = [0.0] * len(passages)
     texts = [fold(each.text) for each in passages]
     for word in words:
-        own, alike = _pattern([word]), _pattern([word, *_synonyms().get(_stem(word), ())])
+        own, alike = _pattern([word]), _pattern([word, *_synonyms().get(stem(word), ())])
         hits = {at: len(found) for at, text in enumerate(texts) if (found := alike.findall(text))}
         for at, count in hits.items():
             weight = 1 if own.search(texts[at]) else _SYNONYM_WEIGHT
@@ -93,7 +93,7 @@ def words_of(*kinds: str) -> frozenset[str]:
 def share_found(words: Sequence[str], document: Document) -> float:
     """How many of the words, or of their synonyms, the document has; 0 if there are none."""
     text = fold("\n".join(document.pages))
-    patterns = (_pattern([word, *_synonyms().get(_stem(word), ())]) for word in words)
+    patterns = (_pattern([word, *_synonyms().get(stem(word), ())]) for word in words)
     return sum(bool(each.search(text)) for each in patterns) / max(1, len(words))
 
 
@@ -113,18 +113,18 @@ def _cut(text: str) -> Iterator[str]:
         yield piece
 
 
-def _stem(word: str) -> str:
+def stem(word: str) -> str:
     return _ENDING.sub("", word)
 
 
 def _pattern(words: Sequence[str]) -> re.Pattern[str]:
-    def part(stem: str) -> str:
-        if stem.isdigit():
-            return rf"(?<!\d){stem}(?!\d)"
-        is_short = len(stem) < _SHORTEST_PART and stem.isalpha()
-        return rf"\b{stem}(?:s|e|en|ing|ment|able)?\b" if is_short else re.escape(stem)
+    def part(root: str) -> str:
+        if root.isdigit():
+            return rf"(?<!\d){root}(?!\d)"
+        is_short = len(root) < _SHORTEST_PART and root.isalpha()
+        return rf"\b{root}(?:s|e|en|ing|ment|able)?\b" if is_short else re.escape(root)
 
-    return re.compile("|".join(part(_stem(word)) for word in words))
+    return re.compile("|".join(part(stem(word)) for word in words))
 
 
 @cache
@@ -132,4 +132,4 @@ def _synonyms() -> dict[str, list[str]]:
     """Each stem's group. The languages share the groups, since a letter may be in either."""
     keys = (f"attachment-words-{topic}" for topic in word_list("attachment-topics", "en"))
     groups = [[*map(fold, word_list(key))] for key in keys]
-    return {_stem(word): group for group in groups for word in group}
+    return {stem(word): group for group in groups for word in group}

@@ -25,6 +25,7 @@ from agent_app.tools.attachments.passages import (
     length,
     passages_of,
 )
+from agent_app.tools.attachments.values import invents
 from agent_app.tools.code_runner import verbatim
 from fleet.base.messages import join_and, localized, translate
 from fleet.base.plain_text import plain
@@ -127,10 +128,14 @@ class _Reading:
             found = await asyncio.to_thread(best_passages, chosen, words, EXCERPT * scale)
             chosen = found or sorted(self.read.passages) or in_parts(chosen, EXCERPT * scale)[0]
         said = await self._ask_on(question, chosen, _HISTORY * scale)
+        # A small model misreads figures, and cannot add.
+        if not self._is_quick() and invents(said, "\n".join([*self.read.document.pages, question])):
+            self.by, self.read.passages, self.read.messages = None, frozenset(), []
+            return await self.show(question if words else "", "drawer-invented")
         return self._report(said, sorted(self.read.passages))
 
-    async def show(self, question: str) -> str:
-        """The text itself, or as much of it as fits the question."""
+    async def show(self, question: str, why: str = "attachment-unanswered") -> str:
+        """The text itself, or as much of it as fits the question; and `why`, if a model tried."""
         words, chosen = keywords(question, self.read.document.name), self.passages
         if length(chosen) > _SHOWN:
             found = await asyncio.to_thread(best_passages, chosen, words, _SHOWN)
@@ -138,7 +143,7 @@ class _Reading:
                 return self._say("attachment-not-found", words=", ".join(words))
             chosen = found or in_parts(chosen, _SHOWN)[0]
         text = self._report(verbatim(joined(chosen), self.caller), chosen)
-        return f"{self._say('attachment-unanswered')}\n\n{text}" if self.has_asked else text
+        return f"{self._say(why)}\n\n{text}" if self.has_asked else text
 
     async def _summary(self, scale: float) -> str:
         """Take notes of each part, and summarise the notes."""

@@ -30,10 +30,7 @@ async def upload(
     conversation: Annotated[str, Form(pattern=CONVERSATION_PATTERN)] = MAIN,
 ) -> Uploaded:
     """Upload a file to a conversation, replacing any file with the same name."""
-    data = await file.read(FILE_LIMIT + 1)
-    if len(data) > FILE_LIMIT:
-        raise FileTooLarge(FILE_LIMIT)
-    name = check_name((file.filename or "").replace("%22", '"'))  # as browsers send a quote
+    name, data = await received(file)
     await asyncio.to_thread(Workspace(services.settings, conversation).write, name, data)
     return Uploaded(conversation=conversation, name=name, bytes=len(data))
 
@@ -54,7 +51,19 @@ async def download(
     workspace = Workspace(services.settings, conversation)
     if name not in await asyncio.to_thread(workspace.names):
         raise UnknownFile("There is no such file in this conversation.")
-    data = await asyncio.to_thread(workspace.read, name)
+    return as_download(name, await asyncio.to_thread(workspace.read, name))
+
+
+async def received(file: UploadFile) -> tuple[str, bytes]:
+    """An upload's name and bytes. Raises FileTooLarge, and ToolRefused for an invalid name."""
+    data = await file.read(FILE_LIMIT + 1)
+    if len(data) > FILE_LIMIT:
+        raise FileTooLarge(FILE_LIMIT)
+    return check_name((file.filename or "").replace("%22", '"')), data  # as browsers send a quote
+
+
+def as_download(name: str, data: bytes) -> Response:
+    """A response that no browser shows or runs."""
     disposition = f"attachment; filename*=UTF-8''{quote(name, safe='')}"
     return Response(
         data,

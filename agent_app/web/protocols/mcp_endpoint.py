@@ -48,7 +48,9 @@ _UNLISTED = frozenset(
         *("undo_household", "confirm_deletion", "replace_on_list"),
         *("add_to_list", "read_list", "show_lists", "find_on_list", "tick_off", "untick"),
         *("remove_from_list", "clear_list", "amend_memory", "tell_room"),
+        *("tell_person", "send_list"),
         *("read_attachment", "convert_units", "count_days", "add_to_date"),
+        *("keep_letter", "search_drawer", "remove_letter"),
     }
 )
 # They need no approval, but they store something.

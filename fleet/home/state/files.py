@@ -366,6 +366,7 @@ FILES = (
         "copies and notes of migrations",
     ),
     StoredFile("prefect/storage", Kind.HISTORY, ANY, "the results of tasks", database="prefect"),
+    StoredFile("agent/drawer", Kind.HISTORY, ANY, "the files of kept letters", database="agent"),
     StoredFile(
         "agent/snapshots agent/workspaces agent/debug",
         Kind.HISTORY,

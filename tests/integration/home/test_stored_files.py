@@ -1,6 +1,7 @@
 """Every file of a home is declared, and its real reader tells damage from absence."""
 
 import asyncio
+import hashlib
 import os
 import shutil
 import sqlite3
@@ -23,9 +24,11 @@ from prefect.results import ResultStore
 from agent_app.approvals.audit_outbox import AuditOutbox
 from agent_app.conversation.meaning_model import MeaningModel
 from agent_app.llm.connected import read_servers
+from agent_app.memory.embedder import choose_embedder
 from agent_app.memory.probe import Package, Probe
 from agent_app.memory.snapshots import Snapshots
 from agent_app.storage.store import Store
+from agent_app.tools.drawer.store import Drawer
 from clients import app_store
 from clients.calendars.copies import Calendars, Copy
 from clients.cluster import backups
@@ -93,6 +96,7 @@ from tasks.models import download_policy
 from tasks.models.own_models import known_models, remember
 from tests.support.app_store import plain_application, write_store
 from tests.support.cluster import ready_machine
+from tests.support.documents import LETTER
 from tests.support.stored_homes import DATA, RELEASES, unpack_home
 
 Reader = Callable[[Settings], object]
@@ -671,6 +675,22 @@ def test_a_snapshot_of_conversations_is_refused(used: Settings, file: Path, cut:
         cut()
         with pytest.raises(MusterError, match="cannot be read"):
             asyncio.run(saved.load("monday"))
+
+
+@case(f"agent/drawer/{hashlib.sha256(LETTER.encode()).hexdigest()}")
+def test_a_damaged_letter_is_refused_until_it_is_added_again(used: Settings, cut: Cut) -> None:
+    async def scene(drawer: Drawer) -> None:
+        letter, _ = await drawer.keep("bill.txt", LETTER.encode())
+        cut()
+        with pytest.raises(MusterError, match="missing or damaged"):
+            await drawer.file(letter.id)
+        await drawer.keep("again.txt", LETTER.encode())
+        assert LETTER.encode() == await drawer.file(letter.id)
+        await drawer.meaning.close()
+
+    with closing(Store(used.agent_dir / "agent.db")) as opened:
+        embedder = choose_embedder(used.model_copy(update={"embedder": "off"}))
+        asyncio.run(scene(Drawer(opened, embedder, used)))
 
 
 WRITERS: dict[str, Reader] = {

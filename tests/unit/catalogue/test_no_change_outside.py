@@ -33,6 +33,7 @@ EXCEPTIONS = {
         muster model fetch, muster memory embeddings, muster assets export, muster stick""",
     "The agent's own data, which no other process has. Audited.": """
         save_snapshot, load_snapshot, delete_snapshot, set_debug, remember, amend_memory, forget,
+        remove_letter, * /api/drawer*, muster drawer add, muster drawer remove,
         * /api/state/*, * /api/memory*, PUT /api/debug,
         POST /api/model-servers, DELETE /api/model-servers/{}""",
     "A household's notes in the agent's database, which change no machine and no setting.": """

@@ -76,6 +76,16 @@ def test_the_model_reads_a_file_once_and_as_data(tmp_path: Path) -> None:
         with_model(tmp_path, expert, scene)
 
 
+def test_a_small_models_invented_figure_gives_way_to_the_text(tmp_path: Path) -> None:
+    async def scene(stage: Stage) -> None:
+        attach(stage, "letter.txt", LETTER.encode())
+        answer, _ = await stage.says("how much do I have to pay?")
+        assert ("184.50 EUR" in answer, "148.50" in answer) == (True, False)
+
+    with ScriptedExpert(Script(say=("148.50 EUR.",)), model=MODEL) as expert:
+        with_model(tmp_path, expert, scene)
+
+
 def test_a_long_file_is_read_in_parts_up_to_the_limit(tmp_path: Path) -> None:
     async def scene(stage: Stage) -> None:
         attach(stage, "lease.txt", "\n\n".join(LEASE * 3).encode())
@@ -167,6 +177,8 @@ def test_a_model_that_calls_tools_reads_without_them(tmp_path: Path) -> None:
         assert "From letter.txt:\n\n184.50 EUR." == answer
         assert ["read_attachment"] == calls(signals)
         assert [None] == [each.get("tools") for each in readings(expert)]
+        answer, signals = await stage.says("letter.txt how much do I have to pay?")
+        assert ("From letter.txt:\n\n184.50 EUR.", ["read_attachment"]) == (answer, calls(signals))
 
     with ScriptedExpert(obeying) as expert:
         run_agent(agent_settings(tmp_path, f"big={expert.url};context=32768"), scene)

@@ -80,6 +80,8 @@ ROUTES = {
         GET /api/settings | POST /api/settings/proposals | GET /api/limits
         POST /api/cluster/logs/reveal | POST /api/keys/{}/invitation
         GET /api/phones | PUT /api/keys/{}/phone
+        GET /api/drawer | POST /api/drawer | GET /api/drawer/{} | DELETE /api/drawer/{}
+        GET /api/drawer/{}/file
         GET /api/lists | POST /api/lists/items | DELETE /api/lists/items
         PATCH /api/lists/items/{} | DELETE /api/lists/items/{} | GET /api/changes
         POST /api/notifications/test | GET /api/a-route-of-the-future""",

@@ -1,0 +1,93 @@
+"""A kept letter, and how its text is cut into passages. Pure."""
+
+import re
+import textwrap
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, field
+from datetime import date, datetime
+
+from agent_app.documents.reading import Document
+from agent_app.memory.vectors import Vectors
+from agent_app.tools.attachments.values import days_in, month_name
+from agent_app.tools.drawer.words import searchable
+from fleet.base.frozen import Frozen
+
+_LONGEST = 400
+# A shorter line was ended by its writer, and not by the margin.
+_FULL_LINE = 45
+_HEAD = 12
+# Not after "Dr.", "No." or the "15." of a date.
+_SENTENCE_END = re.compile(
+    r"(?:(?<=[^\W\d]{4}[.!?])|(?<=\b[a-zA-Z]{3}[.!?])(?<![A-Z][a-z][a-z]\.)|(?<=\d{4}\.)"
+    r"|(?<=[.,:]\d\d\.)(?<!\d\.\d\d\.)|(?<=[€)]\.)|(?<=Uhr\.)|(?<=\b[a-z]{2}\.)(?<!ca\.))"
+    r" (?=[^\W\d])"
+)
+_ROW = re.compile(r"^(?:[-•*]|\d+[.)]) (?![A-Z]\w+ \d{4})|^[^:.]{1,35}: | \| |\S {3,}\S|\t")
+
+
+class Letter(Frozen):
+    """`dated` is the date in its head, if it has one."""
+
+    id: int
+    name: str
+    bytes: int
+    pages: int
+    dated: date | None
+    kept_at: datetime
+
+    @property
+    def day(self) -> date:
+        return self.dated or self.kept_at.date()
+
+
+@dataclass(frozen=True)
+class Passage:
+    """A sentence or a row. `number` counts from 0, and `page` from 1. OCR `is_recognised`."""
+
+    number: int
+    page: int
+    is_recognised: bool
+    text: str
+    words: str
+    vector: Vectors | None = field(default=None, compare=False)
+
+
+def passages_of(document: Document) -> list[Passage]:
+    pieces = [(n, text) for n, page in enumerate(document.pages, 1) for text in _cut(page)]
+    return [
+        Passage(number, page, page in document.recognised, text, _words_of(text))
+        for number, (page, text) in enumerate(pieces)
+    ]
+
+
+def date_of(passages: Sequence[Passage], today: date) -> date | None:
+    """The first whole date in a short line of the head that is not in the future."""
+    short = (each.text for each in passages[:_HEAD] if len(each.text) < _FULL_LINE)
+    days = (day for text in short for day in days_in(text) if day.year)
+    return next((each for day in days for each in day.readings(today)[:1] if each <= today), None)
+
+
+def _words_of(text: str) -> str:
+    """With its dates' months and years, so that "the March bill" finds 01.03.27."""
+    days = (f"{month_name(day.month)} {day.year or ''}" for day in days_in(text))
+    return searchable(" ".join([text, *days]))
+
+
+def _cut(page: str) -> Iterator[str]:
+    for paragraph in _unwrapped(page):
+        for sentence in _SENTENCE_END.split(" ".join(paragraph.split())):
+            yield from textwrap.wrap(sentence, _LONGEST, break_on_hyphens=False)
+
+
+def _unwrapped(page: str) -> Iterator[str]:
+    """The page's lines, joined where only the margin, or a label's colon, has broken them."""
+    joined: list[str] = []
+    for line in map(str.strip, page.splitlines()):
+        last = joined[-1] if joined else ""
+        is_wrapped = len(last) >= _FULL_LINE and not (_ROW.search(line) or " | " in last)
+        is_open = last.endswith(":") or (line[:1].islower() and not last.endswith(","))
+        if joined and not (line and (is_wrapped or is_open)):
+            yield " ".join(joined)
+            joined = []
+        joined += [line] if line else []
+    yield " ".join(joined)

@@ -1,0 +1,80 @@
+"""Finds the amounts that a question wants added up."""
+
+from collections.abc import Sequence
+from decimal import Decimal
+from itertools import pairwise
+from typing import NamedTuple
+
+from agent_app.errors import ToolRefused
+from agent_app.tools.attachments.values import Amount, amounts_in
+from agent_app.tools.drawer.letters import Letter, Passage
+from agent_app.tools.drawer.ranking import Hit
+from agent_app.tools.drawer.store import Drawer
+from agent_app.tools.drawer.words import Asked, pattern, read_question, searchable
+from fleet.base.messages import localized, translate
+
+MOST_ADDED = 24
+# A letter that only mentions the subject scores less than this share of one that is about it.
+_ALIKE = 0.8
+
+
+class Addend(NamedTuple):
+    letter: Letter
+    passage: Passage
+    amount: Amount
+
+
+async def addends(drawer: Drawer, question: str, language: str) -> list[Addend]:
+    """One for each thing of "A and B together", or else for each letter about the one thing.
+
+    Empty unless a sum of several amounts is asked for, and each is found. Raises ToolRefused for
+    too many.
+    """
+    asked = read_question(question)
+    if not asked.has("summing") or asked.kinds[:1] not in {(), ("amount",)}:
+        return []
+    parts = pattern("joining").split(searchable(question.replace(",", " and ")))
+    things = [
+        read_question(translate("drawer-how-much", language, thing=each))
+        for each in parts
+        if read_question(each).subjects
+    ]
+    found: list[Addend | None] = []
+    for thing in things[:MOST_ADDED]:
+        hits = await drawer.search(thing.text, language, most=MOST_ADDED + 1)
+        hits = [e for e in hits if e.known > e.unknown and e.has_value and not e.missing]
+        if things[1:]:
+            found.append(_addend(hits[0], thing) if hits else None)
+            continue
+        # Where the best letters' heads name the subject, the others only mention it.
+        alike = [h for h in hits if h.score >= _ALIKE * hits[0].score and h.known >= hits[0].known]
+        alike = [each for each in alike if each.named >= hits[0].named]
+        found += filter(None, (_addend(each, thing) for each in alike))
+    if max(len(found), len(things)) > MOST_ADDED:
+        raise localized(ToolRefused, "drawer-too-many", count=MOST_ADDED)
+    distinct = [*dict.fromkeys(filter(None, found))]
+    is_whole = len(distinct) == len(found) > 1
+    return sorted(distinct, key=lambda each: each.letter.day) if is_whole else []
+
+
+def totals(found: Sequence[Addend]) -> dict[str, Decimal]:
+    """The sum in each currency. Pure."""
+    sums: dict[str, Decimal] = {}
+    for value, currency, _ in (each.amount for each in found):
+        sums[currency] = sums.get(currency, Decimal()) + value
+    return sums
+
+
+def _addend(hit: Hit, asked: Asked) -> Addend | None:
+    """The best passage's amount. Of several, the one after the most words of the question."""
+    for passage in hit.ranked:
+        if amounts := amounts_in(passage.text):
+            starts = [0, *(each.at for each in amounts)]
+            before = [searchable(passage.text[a:b]) for a, b in pairwise(starts)]
+            fits = [
+                sum(term.weight * term.found_in(words) for term in asked.terms)
+                + bool(pattern("total").search(words))
+                for words in before
+            ]
+            return Addend(hit.letter, passage, amounts[fits.index(max(fits))])
+    return None

@@ -92,6 +92,10 @@ export const useApprovalHistory = () => useResource("api/approvals?state=all");
 export const useDebug = () => useResource("api/debug");
 /** @type {(words: string) => Loaded<Get<"/api/memory">>} */
 export const useMemories = words => useResource(path`api/memory?q=${words}`);
+/** @type {(words: string) => Loaded<Get<"/api/drawer">>} */
+export const useLetters = words => useResource(path`api/drawer?q=${words}&language=${language.value}`, 60);
+/** @type {(id: string) => Loaded<Get<"/api/drawer/{letter}">>} */
+export const useLetter = id => useResource(path`api/drawer/${id}`, 3600);
 /** @type {() => Loaded<Get<"/api/lists">>} */
 export const useLists = () => useResource("api/lists", 3600);
 /** @type {(limit: number) => Loaded<Get<"/api/changes">>} */
@@ -122,5 +126,5 @@ on("list", () => refresh("api/lists"));
 for (const kind of /** @type {const} */ (["list", "reminder", "turn-end"])) on(kind, () => refresh("api/changes"));
 on("resync", () => refresh());
 on("approval", () => refresh("api/approvals"));
-for (const changed of ["api/debug", "api/state", "api/keys"]) on("tool", () => refresh(changed));
+for (const changed of ["api/debug", "api/state", "api/keys", "api/drawer?"]) on("tool", () => refresh(changed));
 on("turn-end", () => refresh("api/conversation-summaries"));

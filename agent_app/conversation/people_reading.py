@@ -36,7 +36,8 @@ def _for_everyone(
     own = owner_of(sentence.turn.role, sentence.turn.requester)
     others = {each.owner: each.name for each in known if each.owner != own}
     machine = sentence.sources.matcher.machine_in(sentence.text, sentence.site.machines)
-    is_ours = others and not (sentence.command or machine)
+    is_another_command = sentence.command and sentence.command.tool != "set_reminder"
+    is_ours = others and not (is_another_command or machine)
     return replace(found, people=[*others.values()]) if is_ours else None
 
 

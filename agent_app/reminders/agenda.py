@@ -35,7 +35,7 @@ def occurrences(known: Sequence[Reminder], period: Period, now: datetime) -> lis
     ringing = [
         (each.ring.due_at, each)
         for each in known
-        if each.ring and period.start <= each.ring.due_at < period.end
+        if each.ring and not each.is_message and period.start <= each.ring.due_at < period.end
     ]
     found = sorted([*ringing, *coming], key=lambda pair: pair[0])
     return [Occurrence(at.astimezone(now.tzinfo), each) for at, each in found]

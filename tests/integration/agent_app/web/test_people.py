@@ -1,12 +1,14 @@
 """Reminders, messages and lists reach a person's page and phone, through the real Apprise."""
 
 from collections.abc import Iterator
+from functools import partial
 from typing import Any
 
 import pytest
 from typer.testing import CliRunner
 
 from cli.main import app
+from fleet.home.keys import Keyring, KeyRole
 from tests.support.family import Home, family
 from tests.support.waiting import wait_for
 from tests.support.webhook import Webhook, webhook
@@ -71,6 +73,17 @@ def test_a_message_goes_to_several_and_gives_the_owners_model_no_orders(home: Ho
 
     wait_for("the notice", notices)
     assert [True] == [each["meta"]["untrusted"] for each in notices()]
+
+
+def test_a_room_reaches_a_person_and_a_viewer_does_not(home: Home, phone: Webhook) -> None:
+    say = home.services.conversations.say
+    home.portal.call(partial(say, "room-hall", "tell Anna we leave", requester="viewer:hall@room"))
+    phone.receives("Message from the room “hall”: “we leave”.")
+    assert "we leave" not in home.say("anna", "what's on today?")
+    home.keys["tv"] = Keyring(home.services.settings).create("tv", KeyRole.VIEWER, by="test").key
+    home.say("tv", "tell Anna to buy a new one")
+    assert 1 == len(reminders(home, "anna"))
+    assert 2 == home.say("ben", "erinnere alle morgen um 8 ans Packen", "de").count("Gestellt")
 
 
 def test_a_reminder_rings_for_its_person(home: Home, phone: Webhook) -> None:

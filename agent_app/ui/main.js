@@ -21,6 +21,8 @@ const Deploy = lazy(async () => (await import("./views/deploy.js")).Deploy);
 const ConnectApp = lazy(async () => (await import("./views/connect_app.js")).ConnectApp);
 const Household = lazy(async () => (await import("./views/lists.js")).Household);
 const Job = lazy(async () => (await import("./views/job.js")).Job);
+const Letter = lazy(async () => (await import("./views/letters.js")).Letter);
+const Letters = lazy(async () => (await import("./views/letters.js")).Letters);
 const Machine = lazy(async () => (await import("./views/machine.js")).Machine);
 const Machines = lazy(async () => (await import("./views/machines.js")).Machines);
 const Manual = lazy(async () => (await import("./views/manual.js")).Manual);
@@ -36,6 +38,7 @@ const Settings = lazy(async () => (await import("./views/settings.js")).Settings
 const views = {
   overview: Overview,
   lists: Household,
+  letters: props => h(props.path.length ? Letter : Letters, props),
   rooms: Rooms,
   machines: props => h(props.path.length ? Machine : Machines, props),
   "new-pcs": NewPcs,

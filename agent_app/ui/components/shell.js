@@ -35,6 +35,7 @@ const SECTION_OF = {
 const SECTIONS = /** @type {const} */ ([
   "overview",
   "lists",
+  "letters",
   "rooms",
   "applications",
   "machines",
@@ -69,7 +70,7 @@ export const accountName = me => (me.requester === "owner" ? t("owner") : t("key
 
 /** @param {string} section */
 const isOpenTo = section =>
-  isHousehold() ? section === "lists" : isOperator() || !["approvals", "settings"].includes(section);
+  isHousehold() ? section === "lists" : isOperator() || !["letters", "approvals", "settings"].includes(section);
 
 /** @param {{current: string, onClick: () => void}} props */
 function Navigation({ current, onClick }) {

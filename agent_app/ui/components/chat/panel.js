@@ -7,6 +7,7 @@ import { setQuery } from "../../lib/router.js";
 import { useStore } from "../../lib/store.js";
 import { has, t } from "../../lib/texts.js";
 import { fileInput, iconButton, pickFile, select } from "../controls.js";
+import { offerToKeep } from "../drawer.js";
 import { useFaults } from "../faults.js";
 import { folded } from "../layout.js";
 import { Camera } from "./camera.js";
@@ -46,7 +47,7 @@ function Composer() {
       "row",
       isOperator() && [
         iconButton("attach", t("attach"), () => pickFile("file")),
-        fileInput("file", file => attach(file).catch(showError)),
+        fileInput("file", file => attach(file).then(() => offerToKeep(file), showError)),
         h(Camera, null),
       ],
       div("grow"),

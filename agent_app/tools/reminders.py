@@ -20,7 +20,7 @@ from agent_app.reminders.answers import Answers
 from agent_app.reminders.book import Change, Reminders, owner_of, sent_by
 from agent_app.reminders.names import Meant
 from agent_app.reminders.questions import Question
-from agent_app.reminders.reminder import Kind, Reminder, placed
+from agent_app.reminders.reminder import Kind, Reminder, is_untrusted, placed
 from agent_app.reminders.request import Request, split, timer_name
 from agent_app.tools.people import recipient
 from fleet.base.messages import localized, word_list
@@ -293,7 +293,7 @@ def _ringing(found: Sequence[Meant]) -> list[Meant]:
 
 def _listing(text: str, found: Sequence[Reminder]) -> ToolResult:
     data = {"reminders": [each.model_dump(mode="json") for each in found]}
-    return ToolResult(ok=True, text=text, data=data)
+    return ToolResult(ok=True, text=text, data=data, untrusted=any(map(is_untrusted, found)))
 
 
 def _worded(error: InvalidRequest, caller: Caller) -> str:

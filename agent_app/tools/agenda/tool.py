@@ -14,7 +14,7 @@ from agent_app.reminders.agenda import occurrences, period_in
 from agent_app.reminders.answers import Answers
 from agent_app.reminders.book import Reminders, owner_of
 from agent_app.reminders.questions import Question
-from agent_app.reminders.reminder import Reminder
+from agent_app.reminders.reminder import Reminder, is_untrusted
 from agent_app.tools.agenda import wording
 from agent_app.tools.agenda.diary import Diary, diary_of
 from agent_app.tools.agenda.search import events_named
@@ -38,7 +38,10 @@ class AgendaTools(ToolSet):
         own = await self._reminders.listing(owner_of(caller.role, caller.requester))
         diary = await diary_of(self._calendars, caller, self._reminders.now())
         day, about = given.get("day", "").strip(), given.get("about", "").strip()
-        return await asyncio.to_thread(_answer, day, about, own, diary)
+        result = await asyncio.to_thread(_answer, day, about, own, diary)
+        return (
+            result.model_copy(update={"untrusted": True}) if any(map(is_untrusted, own)) else result
+        )
 
 
 def _answer(day: str, about: str, own: Sequence[Reminder], diary: Diary) -> ToolResult:

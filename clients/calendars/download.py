@@ -87,6 +87,8 @@ def _decoded_line(line: bytes, charset: str) -> str:
 class _Server:
     def __init__(self, http: httpx.Client, source: Source) -> None:
         self._http, self._source = http, source
+        # These get the password: the address's host, and those that it names for the account.
+        self._hosts = {httpx.URL(source.url).host}
 
     def download(self) -> Download:
         """A CalDAV calendar that needs a password is asked only for the events that matter."""
@@ -113,14 +115,19 @@ class _Server:
         for link in ("d:current-user-principal", "c:calendar-home-set"):
             hrefs = (each.findtext(f".//{link}/d:href", "", _NAMES) for each in _responses(answer))
             if href := next(filter(None, hrefs), None):
-                url = _followed(answer.url, href)
+                url = self._named_by(answer, _followed(answer.url, href))
                 answer = self._properties(url)
-        found = [*_calendars(self._properties(url, depth=1))]
+        found = [*_calendars(listing := self._properties(url, depth=1))]
         named = [each for each in found if each[0].casefold() == self._source.name.casefold()]
         if len(meant := named or found) == 1:
-            return meant[0][1]
+            return self._named_by(listing, meant[0][1])
         names = tuple(sorted(name for name, _ in found))
         raise Unreadable(Fault.SEVERAL if names else Fault.NO_CALENDAR, names)
+
+    def _named_by(self, answer: _Answer, url: httpx.URL) -> httpx.URL:
+        if answer.url.host in self._hosts:
+            self._hosts.add(url.host)
+        return url
 
     def _events_of(self, url: httpx.URL) -> Download:
         now = self._source.now.astimezone(UTC)
@@ -130,18 +137,20 @@ class _Server:
             answer = self._ask("REPORT", url, _QUERY.format(range=limit), depth=1)
             if (tree := _tree(answer)) is not None:
                 texts = (each.text or "" for each in tree.iterfind(".//c:calendar-data", _NAMES))
-                return Download(str(url), "\n".join(texts))
+                own = str(url) if url.host in self._hosts else self._source.url
+                return Download(own, "\n".join(texts))
         raise Unreadable(answer.fault)
 
     def _properties(self, url: httpx.URL, depth: int = 0) -> _Answer:
         return self._ask("PROPFIND", url, _PROPERTIES, depth)
 
     def _ask(self, method: str, url: httpx.URL, body: str = "", depth: int = 0) -> _Answer:
-        """httpx would follow a redirect with GET. The password never follows to another host."""
-        source, host = self._source, url.host
+        """httpx would follow a redirect with GET. The password follows none to a new host."""
+        source = self._source
         headers = {"Depth": str(depth), "Content-Type": "application/xml"} if body else {}
         for _ in range(_MOST_REDIRECTS + 1):
-            auth = (source.user, source.password) if source.user and url.host == host else None
+            is_known = source.user and url.host in self._hosts
+            auth = (source.user, source.password) if is_known else None
             with self._http.stream(method, url, content=body, headers=headers, auth=auth) as got:
                 if not got.has_redirect_location:
                     return _Answer(url, got.status_code, _body(got), got.charset_encoding)

@@ -220,6 +220,32 @@ class QuietFiles(SimpleHTTPRequestHandler):
         """Its log would pass for the command's output."""
 
 
+class FakeMovedCalendar(QuietFiles):
+    """Redirects from 127.0.0.1 to localhost, where an empty calendar needs no password."""
+
+    def do_PROPFIND(self) -> None:
+        self.rfile.read(int(self.headers["Content-Length"]))
+        host = self.headers["Host"].partition(":")[0]
+        self.server.seen.add((host, "Authorization" in self.headers))
+        self.send_response(207 if host == "localhost" else 301)
+        self.send_header("Location", f"http://localhost:{self.server.server_port}/")
+        self.end_headers()
+        kind = '<resourcetype><calendar xmlns="urn:ietf:params:xml:ns:caldav"/></resourcetype>'
+        self.wfile.write(f'<a xmlns="DAV:"><response>{kind}</response></a>'.encode())
+
+    do_REPORT = do_PROPFIND  # noqa: N815
+
+
+def test_a_redirect_gives_no_other_host_the_password() -> None:
+    with ThreadingHTTPServer(("127.0.0.1", 0), FakeMovedCalendar) as web:
+        web.seen, url = set(), f"http://127.0.0.1:{web.server_port}/"
+        threading.Thread(target=web.serve_forever, daemon=True).start()
+        found = contents_of(source(url))
+        web.shutdown()
+    assert (url, None) == (found.url, found.fault)
+    assert {("127.0.0.1", True), ("localhost", False)} == web.seen
+
+
 @pytest.fixture
 def feed(tmp_path: Path) -> Iterator[tuple[str, Path]]:
     (folder := tmp_path / "www").mkdir()

@@ -211,6 +211,10 @@ entries:
     shard: compose
     covers: [fleet/applications/compose/, fleet/applications/store/, clients/app_store.py, agent_app/sandbox/store_*.py,
              agent_app/*/*/store.*, roles/compose/]
+  e2e/rooms/test_calendar.py:
+    shard: clients
+    alone: true
+    covers: [agent_app/tools/agenda/, agent_app/conversation/calendar_reading.py, clients/calendars/]
   e2e/rooms/test_rooms.py:
     shard: models
     alone: true

@@ -343,6 +343,7 @@ async def _start(stack: AsyncExitStack, services: Services, follow_ups: FollowUp
     planner = services.pipelines.understanding.planner
     await stack.enter_async_context(repeating(planner.read_ahead, 2))
     await stack.enter_async_context(repeating(services.pipelines.tools.read_ahead, 2))
+    await stack.enter_async_context(repeating(services.pipelines.understanding.house.refresh, 2))
     await services.conversations.warm_up()
     follow_ups.start()
     stack.push_async_callback(follow_ups.stop)

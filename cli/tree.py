@@ -61,6 +61,7 @@ _PLACES = {
     "ca": "commands.ca.app",
     "assets": "commands.assets.app",
     "stick": "commands.stick.stick",
+    "house": "commands.house.app",
     "model": "commands.model.app",
     "drawer": "commands.drawer.app",
     "memory": "commands.memory.app",

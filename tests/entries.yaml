@@ -215,6 +215,10 @@ entries:
     shard: clients
     alone: true
     covers: [agent_app/tools/agenda/, agent_app/conversation/calendar_reading.py, clients/calendars/]
+  e2e/rooms/test_house.py:
+    shard: clients
+    alone: true
+    covers: [agent_app/conversation/house/, clients/home_assistant.py]
   e2e/rooms/test_rooms.py:
     shard: models
     alone: true

@@ -17,14 +17,17 @@ from agent_app.conversation.dialogue.words import has, pattern
 from agent_app.conversation.guesses import Guesser
 from agent_app.conversation.household import is_household
 from agent_app.conversation.sentence import Sentence
+from agent_app.conversation.topics import topic_of
 from agent_app.conversation.turns import Turn
 from agent_app.intents.matcher import LONGEST_TEXT
 from agent_app.intents.meaning.interpreter import MOST_CHOICES, Verdict
 from agent_app.intents.results import Match
 from agent_app.intents.subjects import takes_text
+from agent_app.memory.wording import names_own_things, question_in
 from agent_app.records import Recalled
 from agent_app.tools.memory import recalled_text
-from fleet.base.messages import has_message, translate
+from agent_app.tools.recollection import UNKNOWN
+from fleet.base.messages import has_message, translate, word_pattern
 from fleet.base.plain_text import one_line
 from fleet.health.conditions import Condition
 from fleet.machines.operations.output import for_anybody, without_logs
@@ -52,6 +55,21 @@ async def guesser_of(sentence: Sentence, vetoed: Match | None = None) -> Guesser
     about = thread.machine if meaning.verdict is Verdict.SEVERAL else None
     fuller = [await sources.model.interpret(text, site, about) for text in guesser.completions()]
     return replace(guesser, fuller=[*filter(None, fuller)])
+
+
+async def placed(sentence: Sentence, guesser: Guesser, *, is_unknown: bool = False) -> Guesser:
+    """The guesser, told whether the turn is about the household and names nothing of the fleet.
+
+    A turn that `is_unknown` has already got an "I don't know".
+    """
+    text, topic = sentence.text, await topic_of(sentence)
+    if topic.has_fleet_words or topic.is_for_the_fleet:
+        return guesser
+    follows_fleet = any(not is_household(step.tool) for step in sentence.thread.last.steps)
+    is_free = not (topic.task or topic.is_order or follows_fleet or sentence.last_approval)
+    is_near = names_own_things(text) or bool(topic.talk and question_in(text))
+    is_near = is_near and not has(word_pattern("house-how-to"), text)  # the manual may know
+    return replace(guesser, is_at_home=is_unknown or (is_free and is_near))
 
 
 def question_for(sentence: Sentence, guesser: Guesser) -> tuple[str, Sequence[Choice]]:
@@ -90,6 +108,9 @@ def question_for(sentence: Sentence, guesser: Guesser) -> tuple[str, Sequence[Ch
         parts.append(translate("doubt-sorry", language))
     if choices:
         parts.append(question)
+    elif guesser.is_at_home and not parts and question_in(turn.text):
+        turn.meta["intent"] = UNKNOWN
+        parts.append(translate("memory-unknown", language))
     return "\n\n".join(parts), choices
 
 

@@ -13,6 +13,7 @@ from agent_app.conversation.dialogue.clauses import MOST_CLAUSES, Clauses
 from agent_app.conversation.dialogue.steps import joined, terms
 from agent_app.conversation.dialogue.thread import Choice, Thread
 from agent_app.conversation.dialogue.words import form, has, without
+from agent_app.conversation.household import is_household
 from agent_app.conversation.turns import Turn
 from agent_app.intents.matcher import LONGEST_TEXT
 from agent_app.intents.meaning.binding import Binding
@@ -64,6 +65,8 @@ class Guesser:
     vetoed: Match | None = None
     fuller: Sequence[Interpretation] = ()
     """The readings of `completions`."""
+    is_at_home: bool = False
+    """The turn is about the household, so a reading for the fleet must know its every word."""
 
     def completions(self) -> list[str]:
         """The turn's orders, or the turn with its names corrected or the last subject added."""
@@ -217,6 +220,9 @@ class Guesser:
                 call = edited(call, target=joined([c.machine for c in self.fitting if c.machine]))
         is_allowed = self.turn.by_operator or not (intent.is_change or intent.name == "recall")
         is_allowed &= self.turn.sees_fleet or not call.tool or may_call(self.turn.role, call.tool)
+        is_complaint = intent.name == "troubleshoot" and self._is_statement
+        is_far = self.is_at_home and reading.unknown and not is_complaint
+        is_allowed &= is_household(call.tool) or not is_far
         is_allowed &= not has("<vague>", str(slots.get("package", slots.get("service"))))
         is_allowed &= slots.get("name") not in self.site.machines
         if intent.name == NONE or not (is_allowed and self.words.may_offer(reading)):

@@ -26,8 +26,16 @@ from agent_app.conversation.dialogue.choices import CANNOT, buttons, menu, picke
 from agent_app.conversation.dialogue.moves import Move
 from agent_app.conversation.dialogue.thread import Choice, Exchange, Question, Thread
 from agent_app.conversation.dialogue.words import has
-from agent_app.conversation.doubt import guesser_of, likeliest_look, other_choices, question_for
+from agent_app.conversation.doubt import (
+    guesser_of,
+    likeliest_look,
+    other_choices,
+    placed,
+    question_for,
+)
 from agent_app.conversation.guesses import NOTE, Guesser, is_question
+from agent_app.conversation.house.answers import answer_of_the_house, is_for_the_house
+from agent_app.conversation.house.link import Link
 from agent_app.conversation.household import KEYWORDS, has_word, is_household
 from agent_app.conversation.household_reading import recollected
 from agent_app.conversation.lanes import Action, Lanes
@@ -105,7 +113,7 @@ class Understanding:
         debug: DebugRecord | None = None,
     ) -> None:
         self.sources, self.threads, self.model = sources, threads, sources.model
-        self.planner = Planner(router)
+        self.planner, self.house = Planner(router), Link(router.settings)
         self.lanes = Lanes(
             briefer.log, sources.memory, sources.gate, sources.matcher, router.settings
         )
@@ -126,7 +134,9 @@ class Understanding:
                 return False
             sentence = await parse(sentence.turn, Thread(sentence.language), self.sources)
             sentence = replace(sentence, waiting=(), typed=None)
-        return not turn.reach.model and await _is_for_a_tool(sentence)
+        if turn.reach.model:
+            return False
+        return await _is_for_a_tool(sentence) or await is_for_the_house(self.house, sentence)
 
     async def answer(self, sentence: Sentence) -> Reply:
         turn = self._newest[sentence.turn.conversation] = sentence.turn
@@ -139,6 +149,10 @@ class Understanding:
         is_quick = not case.now.talks and self._router.agent_speed(turn.reach) == "quick"
         if REPEATS not in turn.meta and (not is_quick or await is_exact(sentence)):
             case.candidates = await read(sentence)
+        if reply := await answer_of_the_house(self.house, sentence, case.candidates):
+            self._record(case, outcome="Act", reason="it is for the house")
+            self._commit(sentence, Effects(changes_topic=True))
+            return reply
         if any(each.source is Source.CHOICE for each in case.candidates):
             case.now = replace(case.now, follows_talk=False)
         return await self._settle(case)
@@ -299,7 +313,7 @@ class Understanding:
         is_unsure = talk.is_final and not any(each.is_sure for each in case.candidates)
         if is_unsure and case.now.keyword not in _WITHOUT_CHOICES:
             guesser = case.guesser or await guesser_of(case.sentence, case.vetoed)
-            others = other_choices(guesser, None)
+            others = other_choices(await placed(case.sentence, guesser), None)
             if others := [
                 c for c in others if not (talk.from_manual and c.match.intent == "manual")
             ]:
@@ -309,7 +323,8 @@ class Understanding:
     async def _use_tools(self, case: _Case, *, is_talk: bool) -> Briefing | Action:
         sentence, turn = case.sentence, case.sentence.turn
         if not is_talk and self._router.agent_speed(turn.reach) == "slow":
-            self._ask_meanwhile(sentence, await guesser_of(sentence, case.vetoed))
+            guesser = await guesser_of(sentence, case.vetoed)
+            self._ask_meanwhile(sentence, await placed(sentence, guesser))
         case.effects.changes_topic = True
         meaning = await meaning_of(sentence)
         turn.doubted = meaning is not None and meaning.verdict in _DOUBTED
@@ -327,7 +342,7 @@ class Understanding:
     async def _ask(self, case: _Case) -> str:
         """Let the owner choose. With nothing to show, say what Muster cannot do."""
         sentence, turn = case.sentence, case.sentence.turn
-        guesser, withdrawn = await guesser_of(sentence, case.vetoed), ""
+        guesser, withdrawn = await placed(sentence, await guesser_of(sentence, case.vetoed)), ""
         if sentence.last_approval and _objects(sentence.text):
             withdrawn = await case.calls.withdraw(sentence.last_approval)
             sentence = replace(sentence, waiting=(), command=None)
@@ -397,7 +412,8 @@ async def _is_for_a_tool(sentence: Sentence) -> bool:
 async def _other_choices(case: _Case, taken: Candidate) -> list[Choice]:
     """They stay under "I don't know", and under a guess that does not ask for a value."""
     if taken.meta.get("intent") == UNKNOWN:  # "are my photos safe?" may ask about the backups
-        return other_choices(await guesser_of(case.sentence), None)
+        guesser = await guesser_of(case.sentence)
+        return other_choices(await placed(case.sentence, guesser, is_unknown=True), None)
     if case.guesser and taken.call and not is_incomplete(taken.call):
         return other_choices(case.guesser, taken.call)
     return []

@@ -32,7 +32,7 @@ Muster itself
   key       list | create NAME [--role viewer] | revoke NAME
   self      update | rollback | status
   init | control-node | stick | assets | disk | ca | env | ansible | lab
-  calendar | drawer | memory | room | todo | take-over | completion bash
+  calendar | drawer | house | memory | room | todo | take-over | completion bash
 
 Examples
   muster machine update --on all --reboot --when "sundays at 3"

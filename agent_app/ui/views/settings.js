@@ -7,6 +7,7 @@ import { t } from "../lib/texts.js";
 import { Memory, Snapshots } from "./memory.js";
 import { Backup } from "./settings_backup.js";
 import { Calendars } from "./settings_calendars.js";
+import { House } from "./settings_house.js";
 import { Keys } from "./settings_keys.js";
 import { Limits } from "./settings_limits.js";
 import { Notifications } from "./settings_notifications.js";
@@ -14,7 +15,7 @@ import { Update } from "./settings_update.js";
 
 const General = () => h(SettingsForm, { section: "general", title: t("settings.general") });
 
-const Connections = () => [h(Calendars, null)];
+const Connections = () => [h(Calendars, null), h(House, null)];
 
 const TABS = {
   general: General,

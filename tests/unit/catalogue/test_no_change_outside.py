@@ -38,8 +38,8 @@ EXCEPTIONS = {
         POST /api/model-servers, DELETE /api/model-servers/{}""",
     "A household's notes in the agent's database, which change no machine and no setting.": """
         * /api/lists/*, * /api/reminders*, POST /api/undo""",
-    "A calendar's address is a secret, which no entry's parameters may hold. Audited.": """
-        muster calendar *, * /api/calendars*""",
+    "They take an address or a token that is secret, which no entry's parameters may. Audited.": """
+        muster calendar *, * /api/calendars*, muster house *, * /api/house""",
     "It hands out a secret after an audited approval.": """
         download_recovery_kit, POST /api/recovery-kit/{}, POST /api/v1/backups/recovery-kit""",
     "They copy the kit to the caller's disk, or note that the owner has it.": """

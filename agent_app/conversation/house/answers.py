@@ -1,0 +1,132 @@
+"""Lets Home Assistant answer a turn. This is no tool, so that no model can send it a text."""
+
+import re
+from collections.abc import Sequence
+
+from agent_app.conversation.decision import Candidate
+from agent_app.conversation.house.doors import doors_among, is_harmless
+from agent_app.conversation.house.link import Link
+from agent_app.conversation.house.names import area_of
+from agent_app.conversation.house.selection import HOUSE, Request, asks_to_undo_it, request_in
+from agent_app.conversation.household import has_word
+from agent_app.conversation.readers import read
+from agent_app.conversation.sentence import Sentence
+from agent_app.conversation.turns import Turn
+from agent_app.errors import translated
+from agent_app.markdown_text import literal
+from agent_app.records import Origin
+from clients.home_assistant import HomeAssistant, Inventory, Recognition, Response
+from fleet.base.messages import LANGUAGES, join_and
+from fleet.base.plain_text import one_line
+from standalone.base.errors import MusterError
+
+# A turn that others may answer waits only briefly.
+_BRIEF_SECONDS, _FULL_SECONDS = 1.0, 5.0
+_LONGEST_ANSWER = 1_000
+# Muster keeps these itself. Home Assistant would keep a second list, or ring nowhere.
+_MUSTERS_OWN = re.compile(r"Timer|List|Nevermind|Respond|Broadcast|GetCurrent")
+
+
+async def is_for_the_house(link: Link, sentence: Sentence) -> bool:
+    """Whether a turn is an order that only the house will get. Sends nothing."""
+    if not link.is_connected():
+        return False
+    request = await request_in(sentence, await read(sentence), link.inventory)
+    return bool(request and request.is_order)
+
+
+async def answer_of_the_house(
+    link: Link, sentence: Sentence, candidates: Sequence[Candidate]
+) -> str | None:
+    """None if the turn is not for the house, or the house declines it."""
+    turn = sentence.turn
+    if not link.is_connected():
+        return None
+    if await asks_to_undo_it(sentence):  # others would undo an older change
+        turn.meta["intent"] = HOUSE
+        return turn.translate("house-no-undo")
+    request = await request_in(sentence, candidates, link.inventory)
+    if not request or (link.is_away and not request.is_meant):
+        return None
+    try:
+        reply = await _answer(link, request, turn)
+    except MusterError as error:
+        reply = str(translated(error, turn.language)) if request.is_meant else None
+    if reply:
+        turn.meta = {HOUSE: []} | turn.meta | {"intent": HOUSE}
+    return reply and sentence.sources.gate.redact(reply)
+
+
+async def _answer(link: Link, request: Request, turn: Turn) -> str | None:
+    """Raises MusterError only if nothing has been done."""
+    is_patient = request.is_meant and not link.is_away
+    async with link.session(_FULL_SECONDS if is_patient else _BRIEF_SECONDS) as house:
+        if not link.inventory.devices:
+            link.inventory = await house.inventory()
+        area = area_of(turn.caller.room, link.inventory)
+        device = area.device if area else None
+        language, found = await _recognised(house, request, turn.language, device)
+        if found.is_match and _MUSTERS_OWN.search(found.intent):
+            is_delayed = request.is_order and "Timer" in found.intent
+            return turn.translate("house-not-later") if is_delayed else None
+        # Its guess at a remark, such as "I left the gate open", could be an order.
+        if not (found.is_match or request.is_order):
+            return None
+        if not (_may_open_doors(turn) or await _opens_nothing(house, found, link.inventory)):
+            return _refusal(found, request, turn)
+    try:
+        async with link.session(_FULL_SECONDS) as house:
+            response = await house.process(request.text, language, device)
+    except MusterError:
+        return turn.translate("house-unknown")
+    if response.is_declined and not (found.is_match and request.is_meant):
+        return _not_understood(request, turn)
+    return _worded(response, turn)
+
+
+async def _recognised(
+    house: HomeAssistant, request: Request, language: str, device: str | None
+) -> tuple[str, Recognition]:
+    """Two words, such as "lights off", do not show their language."""
+    found = await house.recognise(request.text, language, device)
+    for other in LANGUAGES if request.is_order and not found.is_match else ():
+        if other != language:
+            second = await house.recognise(request.text, other, device)
+            if second.is_match:
+                return other, second
+    return language, found
+
+
+def _may_open_doors(turn: Turn) -> bool:
+    """A television can speak to any microphone."""
+    return turn.caller.is_owner and turn.origin is not Origin.VOICE
+
+
+async def _opens_nothing(house: HomeAssistant, found: Recognition, inventory: Inventory) -> bool:
+    """Without a match, Home Assistant guesses at once, among all the devices that it exposes."""
+    if found.is_match:
+        return is_harmless(found, inventory)
+    exposed = await house.exposed()
+    return exposed is not None and not doors_among(exposed, inventory)
+
+
+def _refusal(found: Recognition, request: Request, turn: Turn) -> str | None:
+    if found.is_match and not found.intent:
+        return turn.translate("house-no-automation")
+    if (found.is_match and found.targets) or (request.is_order and has_word("doors", turn.text)):
+        return turn.translate("house-no-door")
+    return _not_understood(request, turn)
+
+
+def _not_understood(request: Request, turn: Turn) -> str | None:
+    return turn.translate("house-not-understood") if request.is_order else None
+
+
+def _worded(response: Response, turn: Turn) -> str:
+    turn.tainted, turn.meta[HOUSE] = True, [*response.reached]
+    text = one_line(response.speech, _LONGEST_ANSWER) or turn.translate("house-taken")
+    text += "" if text.endswith((".", "!", "?")) else "."
+    if response.failed:
+        names = one_line(join_and(response.failed, turn.language), _LONGEST_ANSWER)
+        text += f" {turn.translate('house-failed', names=names)}"
+    return literal(text)

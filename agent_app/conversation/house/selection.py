@@ -1,0 +1,160 @@
+"""Decides whether Home Assistant gets a turn. It never gets a command for the fleet."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+
+from agent_app.conversation.admission import is_talk
+from agent_app.conversation.big_model import REPEATS
+from agent_app.conversation.decision import GUESSING, Candidate, Source
+from agent_app.conversation.dialogue.amendments import MARKERS
+from agent_app.conversation.dialogue.thread import LIFETIME
+from agent_app.conversation.dialogue.words import has, is_only, pattern, without
+from agent_app.conversation.guesses import is_question
+from agent_app.conversation.house.names import Mention, is_order, is_trigger, mention_in
+from agent_app.conversation.household import DISCARDING, KEYWORDS, has_word, is_household
+from agent_app.conversation.household_reading import recollected
+from agent_app.conversation.sentence import Sentence
+from agent_app.intents.meaning.catalogue import NONE
+from agent_app.intents.subjects import takes_text
+from agent_app.records import Role
+from agent_app.tools.recollection import RECALLED
+from clients.home_assistant import Inventory
+from fleet.base.messages import word_pattern
+from fleet.machines.selection import ALL
+
+HOUSE = "house"
+"""The intent of its answers. In their meta, it also has the names of the devices reached."""
+_MACHINES = r"(?!one\b)<nouns>|<plurals>|<articles> one"
+_PRONOUN = "<things>|<plural_things>|<personal>"
+_SWITCHING = frozenset({"power_off", "wake_machine", "start_service", "stop_service"})
+# From this score of a fleet's intent, a turn that names no device stays here.
+_LIKE_A_TASK = 0.1
+# Home Assistant's sentences without a device or an area are short.
+_MOST_WORDS = 5
+
+
+@dataclass(frozen=True)
+class Request:
+    """The `text` to send. A turn that `is_meant` for the house learns if that is unreachable.
+    One that `is_order` goes to no other reader, even if the house declines it.
+    """
+
+    text: str
+    is_meant: bool = False
+    is_order: bool = False
+
+
+async def request_in(
+    sentence: Sentence, candidates: Sequence[Candidate], inventory: Inventory
+) -> Request | None:
+    best = next((each for each in candidates if each.is_sure), None)
+    if not _is_a_persons(sentence) or (best and not _may_yield(best, sentence)):
+        return None
+    text, site = sentence.text, sentence.site
+    of_the_fleet = (*site.machines, *site.groups, *site.jobs)
+    mention = mention_in((await sentence.named()).every, inventory, of_the_fleet)
+    if has_word("climate", text) and await _means_the_air(sentence, is_read=best is not None):
+        mention = replace(mention, has_device=True)
+    if await _is_about_the_fleet(sentence, mention):
+        return None
+    if not best and is_trigger(text, inventory):
+        return Request(text, is_meant=True)
+    if mention:
+        return await _naming(sentence, mention, is_misread=best is not None)
+    before = await _devices_before(sentence) if is_order(text) and has(_PRONOUN, text) else None
+    if before is not None:
+        return Request(_with_device(text, before), is_meant=True, is_order=True)
+    return Request(text) if not best and await _is_far_from_the_fleet(sentence) else None
+
+
+async def asks_to_undo_it(sentence: Sentence) -> bool:
+    """Whether a bare "undo" follows an answer for which the house has switched something."""
+    is_bare = is_only("<undo>", sentence.text, beside=f"{MARKERS}|<regrets>")
+    return is_bare and bool(await _devices_before(sentence))
+
+
+async def _naming(sentence: Sentence, mention: Mention, *, is_misread: bool) -> Request | None:
+    """A poem about the weather, or a note about the door's key, needs no house."""
+    text = sentence.text
+    is_general = not is_misread and is_talk(text, after="", is_likely=False)
+    if is_question(text) and not has("^<requests>", text):
+        stored = await recollected(sentence)
+        is_noted = stored is not None and stored.meta.get("intent") == RECALLED
+        return Request(text, is_meant=not is_noted and (mention.is_named or not is_general))
+    if is_order(text) and (has(r"\d+", text) or not is_general):  # "20 percent" is no sum
+        return Request(text, is_meant=True, is_order=True)
+    return Request(text) if not is_misread and await _is_no_task(sentence) else None
+
+
+def _with_device(text: str, before: Sequence[str]) -> str:
+    """Home Assistant's sentences have no "it", and no "again"."""
+    text = without(word_pattern("house-fillers"), text)
+    return pattern(_PRONOUN).sub(lambda _: before[0], text, count=1) if len(before) == 1 else text
+
+
+def _is_a_persons(sentence: Sentence) -> bool:
+    """A program's turn is tainted from its start, and a long one may be a pasted file."""
+    turn = sentence.turn
+    is_own = turn.caller.is_of_the_house and not turn.tainted and sentence.is_short
+    is_for_a_model = turn.reach.model or REPEATS in turn.meta
+    return is_own and not (is_for_a_model or sentence.sources.gate.redact.holds_secret(turn.text))
+
+
+def _may_yield(best: Candidate, sentence: Sentence) -> bool:
+    """Whether a sure reading may have taken a device for a machine, a service or a reminder."""
+    tool, last = best.found.tool if best.found else None, sentence.thread.last
+    if tool in DISCARDING and KEYWORDS[tool] == "TIMER":
+        is_an_answer = bool(last.steps) and not last.has_result
+        return is_order(sentence.text) and not (is_an_answer or has_word("timer", sentence.text))
+    if tool and (is_household(tool) or takes_text(tool)):
+        return False
+    if best.source in {Source.TEMPLATE, Source.LOOSE_TEMPLATE}:
+        return tool in _SWITCHING or best.source is Source.LOOSE_TEMPLATE
+    return best.source in {*GUESSING, Source.DIALOGUE, Source.PARSER}
+
+
+async def _is_about_the_fleet(sentence: Sentence, mention: Mention) -> bool:
+    """Whether anything of the fleet is left beside the house's names."""
+    words = await sentence.words()
+    tokens = words.tokens(mention.rest, sentence.site)
+    if mention:  # "all the lights"
+        tokens = tuple(each for each in tokens if each.value != ALL)
+    return has(_MACHINES, mention.rest) or words.is_on_topic(tokens)
+
+
+async def _means_the_air(sentence: Sentence, *, is_read: bool) -> bool:
+    """A processor has a temperature and a fan too, but only the owner speaks of those."""
+    if not sentence.turn.caller.is_owner:
+        return True
+    return is_order(sentence.text) and not is_read and await _is_no_task(sentence)
+
+
+async def _is_far_from_the_fleet(sentence: Sentence) -> bool:
+    """Whether a turn is terse, like "next track", and neither is nor continues a task.
+
+    Any unknown turn of an operator may be a command for the fleet.
+    """
+    if sentence.turn.by_operator:
+        return False
+    thread, last = sentence.thread, sentence.thread.last
+    is_recent = sentence.turn.said_at - last.at <= LIFETIME
+    continues = is_recent and any(not is_household(step.tool) for step in last.steps)
+    continues = continues or sentence.last_approval or thread.question.steps
+    if continues or sentence.is_command or len(sentence.text.split()) > _MOST_WORDS:
+        return False
+    if (await sentence.words()).has_verb(await sentence.tokens()):
+        return False
+    meaning = await sentence.classified()
+    return not meaning or (await _is_no_task(sentence) and meaning.ranking[1].score < _LIKE_A_TASK)
+
+
+async def _is_no_task(sentence: Sentence) -> bool:
+    meaning = await sentence.classified()
+    return not meaning or meaning.ranking[0].intent.name == NONE
+
+
+async def _devices_before(sentence: Sentence) -> Sequence[str] | None:
+    """The devices that the last answer has reached; None unless it was the house's."""
+    told = await sentence.sources.told(sentence.turn.conversation)
+    last = next((each for each in told if each.role is Role.ASSISTANT), None)
+    return last.meta.get(HOUSE) if last and sentence.turn.said_at - last.at <= LIFETIME else None

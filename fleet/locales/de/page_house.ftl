@@ -1,0 +1,13 @@
+page-house_none = Kein Home Assistant ist verbunden.
+page-house_help = Damit schaltet Muster das Licht, stellt die Heizung und sagt das Wetter an.
+page-house_connect = Home Assistant verbinden
+page-house_submit = Verbinden
+page-house_url = Adresse
+page-house_token = Token
+page-house_token-help = Öffne in Home Assistant dein Profil, dann „Sicherheit“, und erstelle ein langlebiges Zugriffstoken.
+page-house_privacy = Es bekommt die Sätze, die Muster nicht kennt. Darum muss es in deinem eigenen Netz sein.
+page-house_devices = Geräte: { $count }
+page-house_guarded = Nur schriftlich, und nur für den Besitzer: { $names }
+page-house_no-area = Räume ohne gleichnamigen Bereich in Home Assistant: { $names }
+page-house_disconnect = Trennen
+page-house_confirm = Token löschen?

@@ -1,0 +1,13 @@
+page-house_none = No Home Assistant is connected.
+page-house_help = With it, Muster switches lights, sets the heating and tells the weather.
+page-house_connect = Connect Home Assistant
+page-house_submit = Connect
+page-house_url = Address
+page-house_token = Token
+page-house_token-help = In Home Assistant, open your profile, then Security, and create a long-lived access token.
+page-house_privacy = It gets the sentences that Muster does not know, so it must be in your own network.
+page-house_devices = Devices: { $count }
+page-house_guarded = Only for the owner, in writing: { $names }
+page-house_no-area = Rooms without an area of their name in Home Assistant: { $names }
+page-house_disconnect = Disconnect
+page-house_confirm = Delete the token?

@@ -1,0 +1,194 @@
+"""Which turns reach a fake Home Assistant. `e2e/rooms/test_house.py` has the real one."""
+
+import asyncio
+import json
+from collections.abc import Iterator
+from contextlib import AsyncExitStack
+from functools import partial
+from typing import Any
+
+import pytest
+from typer.testing import CliRunner
+
+from agent_app.conversation.house import answers, link
+from agent_app.records import Origin
+from bench.conversation.player import player
+from cli.commands import house as house_command
+from clients.errors import NotAllowed
+from fleet.home.keys import KeyRole
+from tests.support import house_talk
+from tests.support.fake_home_assistant import (
+    PROCESS,
+    RECOGNISE,
+    TOKEN,
+    FakeHomeAssistant,
+    fake_home_assistant,
+)
+from tests.support.house_talk import OWNER, PARTNER, in_room
+
+NO_DOOR = "That could open a door or gate"
+
+
+class Family:
+    def __init__(self, runner: asyncio.Runner, stack: AsyncExitStack) -> None:
+        self.run = runner.run
+        self.services = self.run(stack.enter_async_context(player())).stage.services
+        self.link = self.services.pipelines.understanding.house
+
+    def say(self, script: str, who: dict[str, Any] = OWNER) -> str:
+        return self.run(house_talk.says(self.services, script, who))
+
+
+@pytest.fixture(scope="module")
+def family() -> Iterator[Family]:
+    with asyncio.Runner() as runner:
+        stack = AsyncExitStack()
+        yield Family(runner, stack)
+        runner.run(stack.aclose())
+
+
+@pytest.fixture
+def house(family: Family, monkeypatch: pytest.MonkeyPatch) -> Iterator[FakeHomeAssistant]:
+    monkeypatch.setattr(answers, "_BRIEF_SECONDS", 30)
+    monkeypatch.setattr(answers, "_FULL_SECONDS", 30)
+    with fake_home_assistant() as fake:
+        family.run(house_talk.connect(family.services, fake.url, TOKEN))
+        yield fake
+        link.disconnect(family.services.settings)
+
+
+def test_a_room_is_answered_by_the_built_in_agent_in_its_area(family, house) -> None:
+    kitchen = in_room(family.services, "kitchen")
+    assert r"HassTurnOff \*done\*." == family.say("turn off the light", kitchen)
+    [sent] = house.got(PROCESS)
+    assert ("lamp", "conversation.home_assistant") == (sent["device_id"], sent["agent_id"])
+
+
+def test_a_device_is_no_service_and_its_pronoun_no_machine(family, house) -> None:
+    assert "HassTurnOff" in family.say("turn off the Christmas tree")
+    assert "HassTurnOn" in family.say("how hot is lab-1 // turn off the light // turn it back on")
+
+
+def test_two_words_are_tried_in_both_languages(family, house) -> None:
+    assert "HassTurnOn" in family.say("Licht an")
+
+
+def test_a_device_is_not_the_reminder_that_names_it(family, house) -> None:
+    reminder = "remind me in two hours to turn off the light"
+    assert "HassTurnOff" in family.say(f"{reminder} // turn off the light")
+    assert "Cancelled" in family.say("cancel the reminder to turn off the light")
+
+
+def test_an_undo_does_not_reach_past_a_device(family, house) -> None:
+    assert "cannot undo" in family.say("add tea to the list // turn off the light // undo that")
+
+
+def test_without_a_house_a_light_is_no_machine(family) -> None:
+    for text in ("turn off the light", "turn off all the lights", "Mach das Licht aus"):
+        family.say(text)
+    assert [] == family.run(family.services.approval_queue.open())
+
+
+def test_only_the_owner_opens_a_door_and_only_in_writing(family, house) -> None:
+    approver = in_room(family.services, "hall", may_approve=True)
+    for who in (approver, PARTNER, OWNER | {"origin": Origin.VOICE}):
+        assert NO_DOOR in family.say("open the garage door", who)
+        assert NO_DOOR in family.say("open up that garage for me", who)
+    assert [] == house.got(PROCESS)
+    assert "HassGetState" in family.say("is the garage door open", PARTNER)
+    assert "HassTurnOn" in family.say("open the garage door")
+
+
+def test_it_gets_a_terse_unknown_sentence_unless_an_operator_said_it(family, house) -> None:
+    family.say("next song")
+    family.say("next track", PARTNER)
+    assert [["next track"]] == [each["sentences"] for each in house.got(RECOGNISE)]
+
+
+def test_a_remark_is_never_left_to_its_guess(family, house) -> None:
+    family.say("I left the garage door open")
+    assert [] == house.got(PROCESS)
+
+
+def test_what_it_declines_is_answered_as_before(family, house) -> None:
+    assert "I don't know" in family.say("who has painted the garden gate?")
+    assert house.got(RECOGNISE)
+
+
+def test_it_gets_nothing_of_the_fleet_of_musters_own_or_of_a_program(family, house) -> None:
+    for script in (
+        "turn off lab-1",
+        "switch off the computer in the kitchen",
+        "install htop on lab-2 // and on the other one",
+        "is the fan of lab-3 loud?",
+        "the fan in one of the lenovos never stops",
+        "wer ist grad angemeldet",
+        "get back the essay ben deleted yesterday",
+        "remind me in two hours to close the garage door",
+        "put light bulbs on the shopping list",
+    ):
+        family.say(script)
+    family.say("turn off the light", OWNER | {"origin": Origin.MCP})
+    family.say("turn off the light", OWNER | {"role": KeyRole.VIEWER})
+    draft = family.services.conversations.draft
+    family.run(draft("main", "turn off the light, ", role=KeyRole.OPERATOR, outside=False))
+    assert [] == house.got(RECOGNISE) + house.got(PROCESS)
+
+
+def test_after_a_timeout_the_result_is_unknown(family, house, monkeypatch) -> None:
+    monkeypatch.setattr(answers, "_FULL_SECONDS", 2)
+    house.hangs_at = PROCESS
+    assert "I do not know whether" in family.say("turn off the light")
+
+
+def test_only_its_own_sentences_wait_for_a_house_that_hangs(family, house, monkeypatch) -> None:
+    monkeypatch.setattr(answers, "_FULL_SECONDS", 0.2)
+    house.hangs_at = RECOGNISE
+    assert "does not answer" in family.say("turn off the light")
+    house.requests.clear()
+    assert "does not answer" not in family.say("next track", PARTNER)
+    assert [] == house.got(RECOGNISE)
+
+
+def test_a_refused_token_is_sent_once(family, house) -> None:
+    before = house.logins
+    with pytest.raises(NotAllowed):
+        family.run(house_talk.connect(family.services, house.url, f"not-{TOKEN}"))
+    assert "has refused the token" in family.say("turn off the light")
+    assert before + 1 == house.logins
+
+
+@pytest.mark.parametrize(
+    "question",
+    [
+        "did anyone feed the cat",
+        "hat jemand die Katze gefüttert",
+        "Wo ist der Ersatzschlüssel?",
+        "who has the car key",
+    ],
+)
+def test_no_choice_of_the_fleet_follows_an_unknown_of_the_household(family, question) -> None:
+    answer = family.say(question)
+    assert answer.startswith(("I don't know", "Das weiß ich nicht"))
+    assert "\n1. " not in answer
+
+
+def test_the_fleet_is_offered_only_for_its_own_words(family) -> None:
+    remark = "where is the ladder // the ladder is not in the garage, Tom borrowed it"
+    assert "quorum" not in family.say(remark)
+    assert "newest backup" in family.say("are my photos safe if this thing dies?")
+
+
+def test_the_shell_connects_shows_and_disconnects(family, monkeypatch) -> None:
+    settings = family.services.settings
+    monkeypatch.setattr(house_command, "settings", lambda: settings)
+    run = partial(CliRunner().invoke, house_command.app)
+    with fake_home_assistant() as fake:
+        assert isinstance(run(["connect", fake.url], f"not-{TOKEN}\n").exception, NotAllowed)
+        assert link.stored(settings) is None
+        assert "in writing: Garage Door" in run(["connect", fake.url], f"{TOKEN}\n").output
+        assert 3 == json.loads(run(["status", "--json"]).output)["devices"]
+    down = run(["status"])
+    assert (1, True) == (down.exit_code, "does not answer" in down.output)
+    assert "Disconnected" in run(["disconnect"]).output
+    assert link.stored(settings) is None

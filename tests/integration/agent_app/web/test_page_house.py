@@ -1,0 +1,41 @@
+"""Connecting a fake Home Assistant in the browser."""
+
+import pytest
+from playwright.sync_api import Page, expect
+
+from agent_app.conversation.house import link
+from tests.support.fake_home_assistant import TOKEN, fake_home_assistant
+from tests.support.mission_control import press, serious_violations, visit
+from tests.support.page_site import Site
+
+pytestmark = pytest.mark.timeout(900)
+
+
+def test_it_is_connected_changed_and_disconnected(page: Page, site: Site) -> None:
+    visit(page, "settings/connections")
+    form = page.get_by_role("dialog")
+
+    def connect(**fields: str) -> None:
+        for name, value in fields.items():
+            form.locator(f"[name={name}]").fill(value)
+        press(form, "Connect")
+
+    with fake_home_assistant() as fake:
+        press(page, "Connect Home Assistant")
+        connect(url="https://ha.example.org", token=TOKEN)
+        expect(form).to_contain_text("may be outside the house")
+        connect(url=fake.url, token=f"not-{TOKEN}")
+        expect(form).to_contain_text("has refused the token")
+        connect(token=TOKEN)
+        item = page.get_by_role("listitem").filter(has_text=fake.url)
+        expect(item).to_contain_text("Only for the owner, in writing: Garage Door")
+        assert ([], False) == (serious_violations(page), TOKEN in page.content())
+
+        press(item, "Change")
+        expect(form.locator("[name=url]")).to_have_value(fake.url)
+        connect(token=TOKEN)
+        expect(form).to_have_count(0)
+        press(item, "Disconnect")
+        press(item, "Delete the token?")
+        expect(item).to_have_count(0)
+    assert link.stored(site.settings) is None

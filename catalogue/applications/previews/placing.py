@@ -6,7 +6,6 @@ import sys
 from collections import Counter
 from collections.abc import Collection, Mapping
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import suppress
 from functools import partial
 from typing import NamedTuple
 
@@ -29,7 +28,7 @@ from fleet.applications.job import RUNNER_MB
 from fleet.applications.summary import KnownFolder, Summary, summary_of, web_of
 from fleet.backups import folder_users, losses, volume_status
 from fleet.backups.repository import is_configured, is_on, is_this_computer, repository_of
-from fleet.base.messages import Detail, Text
+from fleet.base.messages import Detail, Text, Worded
 from fleet.cluster import servers, volumes
 from fleet.cluster.jobs import names as job_names
 from fleet.cluster.jobs.deployments import NO_SET_UP, JobState, Plan, SetUp, is_musters
@@ -37,7 +36,7 @@ from fleet.home.own_names import mdns_choices
 from fleet.home.settings import Settings
 from fleet.machines.data_disk import holds, volume_folder
 from fleet.machines.records import Machine
-from standalone.base.errors import BackupFailed, InvalidRequest, MusterError
+from standalone.base.errors import BackupFailed, MusterError
 
 # nginx's default table holds no longer names.
 _RESERVED = re.compile(r"muster(-.*)?|experts|consul|nomad(-client)?|.{41,}")
@@ -151,7 +150,8 @@ def require_fit(
 def notes_on_arrival(cluster: Cluster, name: str, machine: Machine, size: int | None) -> list[Text]:
     """For the preview of a move or a restore: what the machine offers an application, and lacks.
 
-    Without the `size` of a backup, the volume's last known one counts.
+    Without the `size` of a backup, the volume's last known one counts. Raises InvalidRequest if the
+    application cannot run there, as the flow would.
     """
     settings = cluster.settings
     if not (record := records.read(settings.home, name)):
@@ -159,18 +159,23 @@ def notes_on_arrival(cluster: Cluster, name: str, machine: Machine, size: int | 
     if size is None and (volume := volume_of(cluster, name)):
         last = volume_status.read(settings).get(volume.id, volume_status.Latest())
         size = max(last.size or 0, checks.read(settings.home).get(name, checks.Checks()).size or 0)
-    with suppress(MusterError):  # the flow's plan reports it
+    try:
         application, load = record.present.application, _load(cluster, name)
         place = _best(cluster, application, [machine], load, is_new=False, wanted=[])
-        if place.offer and place.wants:
-            wants = place.wants._replace(size_bytes=size or 0)
-            return [place.offer.text, *demand.warnings(wants, place.offer)]
-    return []
+    except MusterError:  # the flow's plan reports it
+        return []
+    if all(each.key != "application-failed" for each in place.obstacles):  # that one may pass
+        require_no_obstacles(place)
+    if not (place.offer and place.wants):
+        return []
+    wants = place.wants._replace(size_bytes=size or 0)
+    return [place.offer.text, *demand.warnings(wants, place.offer)]
 
 
 def require_no_obstacles(place: Place) -> None:
     if place.obstacles:
-        raise InvalidRequest(" ".join(each.to("en") for each in place.obstacles))
+        reasons = Worded(lambda code: " ".join(each.to(code) for each in place.obstacles))
+        raise refusal("application-obstacles", reasons=reasons)
 
 
 def require_apart(cluster: Cluster, plan: Plan) -> None:

@@ -45,7 +45,8 @@ application-mounts-volume = Auf { $machine } überschneidet sich der eingebunden
 application-mounts-backups = Auf { $machine } überschneidet sich der eingebundene Pfad { $path } mit Musters Backups. Nimm einen anderen Ordner.
 application-subnet-taken = Das Subnetz { $subnet } überschneidet sich mit { $route } an { $device } von { $machine } und könnte den Rechner davon abschneiden. Wähle ein anderes Subnetz, oder entferne ipam und lass Docker wählen.
 application-no-memory = { $machine } hat { $free } MiB Arbeitsspeicher für Jobs frei, nötig sind { $needed } MiB. Stoppe dort einen Job oder ein Modell, oder reserviere weniger (--memory).
-application-no-jobs = { $machine } nimmt gerade keine Jobs an. Wecke den Rechner, oder gib ihn wieder frei.
+application-no-jobs = { $machine } nimmt gerade keine Jobs an. Wecke den Rechner, oder gib ihn wieder frei. Ist er gerade erst zurück, warte ein paar Minuten.
+application-obstacles = { $reasons }
 application-https-taken = Auf { $machine } belegt { $owner } den Port 443, den HTTPS braucht. Wähle einen anderen Rechner, oder verzichte auf HTTPS: Gib einem Dienst das Label muster.web_port=0.
 application-http-taken = Ein anderes Programm belegt Port 80 auf { $machine } und antwortet für http://{ $job }.local. Gib https:// ein, oder wähle einen anderen Rechner.
 application-takes-http = { $job } belegt Port 80 auf { $machine } und antwortet deshalb für die http://-Namen aller Anwendungen dort. Ihre https://-Namen funktionieren weiter.

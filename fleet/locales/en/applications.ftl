@@ -45,7 +45,8 @@ application-mounts-volume = On { $machine }, the mounted path { $path } overlaps
 application-mounts-backups = On { $machine }, the mounted path { $path } overlaps with Muster's backups. Use another folder.
 application-subnet-taken = The subnet { $subnet } overlaps with { $route } on { $device } of { $machine }, and could cut the machine off from it. Choose another subnet, or remove ipam and let Docker choose.
 application-no-memory = { $machine } has { $free } MiB of memory free for jobs, and this needs { $needed } MiB. Stop a job or a model there, or reserve less (--memory).
-application-no-jobs = { $machine } accepts no jobs now. Wake it, or end its drain.
+application-no-jobs = { $machine } accepts no jobs now. Wake it, or end its drain. If it has only just returned, wait a few minutes.
+application-obstacles = { $reasons }
 application-https-taken = On { $machine }, { $owner } has port 443, which HTTPS needs. Choose another machine, or do without HTTPS: give a service the label muster.web_port=0.
 application-http-taken = Another program has port 80 on { $machine }, and answers for http://{ $job }.local. Type https://, or choose another machine.
 application-takes-http = { $job } takes port 80 on { $machine }, so it answers for the http:// names of all applications there. Their https:// names keep working.

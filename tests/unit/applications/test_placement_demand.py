@@ -15,6 +15,7 @@ from fleet.applications.fit import Host
 from fleet.base.messages import LANGUAGES
 from fleet.home.settings import Settings
 from fleet.machines.hardware import Hardware
+from standalone.base.errors import InvalidRequest
 from tests.support.shared_folders import record
 from tests.unit.cluster.test_cluster import pc
 
@@ -126,3 +127,9 @@ def test_a_move_counts_the_measured_memory_and_size(cluster_of):
     _, disk, memory = placing.notes_on_arrival(cluster, "a-job", cluster.named("b"), None)
     assert "a-job has 130 GB of data, and b has only 50 GB free for it." == disk.to("en")
     assert memory.to("en").startswith("a-job uses 3 GiB of memory, and b has only 1.9 GiB")
+
+
+def test_a_move_that_would_fail_is_refused_before_its_approval(cluster_of):
+    cluster = cluster_of(a=member(runs="plain"), b=member(mib=10))
+    with pytest.raises(InvalidRequest, match=r"^b has .* MiB of memory free"):
+        placing.notes_on_arrival(cluster, "a-job", cluster.named("b"), None)

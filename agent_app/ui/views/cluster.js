@@ -61,7 +61,9 @@ function members(rows, capacity) {
       {
         title: t("status"),
         cell: row =>
-          badge(!row.is_alive ? "offline" : row.is_draining ? "draining" : row.is_drained ? "drained" : "online"),
+          row.is_alive && row.runs_jobs === false
+            ? badge("runs-no-jobs", "warn")
+            : badge(!row.is_alive ? "offline" : row.is_draining ? "draining" : row.is_drained ? "drained" : "online"),
       },
       { title: t("cpu-reserved"), class: "optional", cell: row => meter(used(row.name).cpu) },
       { title: t("memory-reserved"), class: "optional", cell: row => meter(used(row.name).memory) },

@@ -479,6 +479,7 @@ page-status_healthy = Gesund
 page-status_degraded = Beeinträchtigt
 page-status_draining = Wird geräumt
 page-status_drained = Geräumt
+page-status_runs-no-jobs = Führt keine Jobs aus
 page-status_unreachable = Nicht erreichbar
 page-status_passed = Gesund
 page-status_failing = Droht auszufallen

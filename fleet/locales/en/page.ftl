@@ -479,6 +479,7 @@ page-status_healthy = Healthy
 page-status_degraded = Degraded
 page-status_draining = Draining
 page-status_drained = Drained
+page-status_runs-no-jobs = Runs no jobs
 page-status_unreachable = Unreachable
 page-status_passed = Healthy
 page-status_failing = Failing

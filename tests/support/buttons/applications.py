@@ -58,4 +58,4 @@ def saved_file(owner: Owner, volume: str, name: str) -> bool:
 def is_member(owner: Owner, machine: str) -> bool:
     """Whether the machine can take jobs."""
     members = owner.get("cluster")["members"]
-    return any(x["name"] == machine and x["is_alive"] and not x["is_drained"] for x in members)
+    return any(x["name"] == machine and x["runs_jobs"] and not x["is_drained"] for x in members)

@@ -116,5 +116,10 @@ def tutorial_6_and_7_lose_the_machine_and_bring_the_guestbook_back(owner: Owner)
 def tutorial_8_the_machine_returns_and_runs_nothing(owner: Owner) -> None:
     [client] = owner.laptop.clients
     owner.laptop.muster("lab", "boot", client)
+    owner.visit("cluster")
+    members = owner.page.locator("main section", has=owner.page.get_by_text("Members", exact=True))
+    state = members.locator("tr", has_text=client)
+    expect(state).to_contain_text("Runs no jobs", timeout=RUN_SECONDS * 1000)
     wait_for(f"{client} to be a member", lambda: is_member(owner, client), RUN_SECONDS)
+    expect(state).to_contain_text("Online")
     assert "" == owner.laptop.shell("docker ps --quiet", client)

@@ -1,7 +1,8 @@
 """Muster in a fresh clone on a laboratory machine, with its own laboratory inside of that.
 
 The machine is a plain Debian 13. All that it is given is what the Internet would give it: mirrors
-of Debian, PyPI and conda-forge. Muster has to install whatever else it needs.
+of Debian, PyPI and conda-forge, and the speech models. Muster has to install whatever else
+it needs.
 
 With `MUSTER_TEST_LAPTOP=<folder>` it keeps running after the tests, and the next ones use it.
 `python -m tests.support.bare_debian up|refresh|restart|down|shell [MACHINE]` then manages it.
@@ -35,6 +36,7 @@ from fleet.base.host.namespaces import run_in_namespace
 from fleet.base.processes.async_tasks import run_blocking
 from fleet.home.settings import Settings
 from lab import machine as lab_machine
+from lab.control_node import MODELS_FOLDER
 from lab.proxy_process import ensure_proxy
 from lab.teardown import cleanup_leftovers
 from lab.wheels import WHEELS, bring_wheels, cached_download
@@ -51,6 +53,7 @@ UP = ("up", "--lab", "2", "--cluster")
 _DEFAULTS = {name: each.default for name, each in Settings.model_fields.items()}
 _GATEWAY = IPv4Network(_DEFAULTS["lab_subnet"])[1]
 AGENT_URL = f"http://127.0.0.1:{_DEFAULTS['agent_port']}"
+API_URL = f"http://127.0.0.1:{_DEFAULTS['api_port']}"
 WAIT_MS = 120_000
 # Read at import: within a test, the settings of whoever runs it are out of sight.
 KEPT = os.environ.get("MUSTER_TEST_LAPTOP")
@@ -61,9 +64,11 @@ _CONDA_PACKAGES = (
     ("nomad", VERSIONS["nomad"], cluster_programs._NOMAD_SHA256[VERSIONS["nomad"]]),
     ("restic", restic_program.VERSION, restic_program._SHA256),
 )
-# The laboratory has no model hub.
+# The laboratory has no model hub, unless a test starts one on this port.
+HUB_PORT = 38420
 _MUSTER = ("env", "--chdir=/root/muster", "HOME=/root", "MUSTER_LOCAL_EXPERT=false")
 _MUSTER += ("PIP_NO_INDEX=1", f"PIP_FIND_LINKS={WHEELS}", f"CONDA_CHANNEL_ALIAS=file://{_CONDA}")
+_MUSTER += (f"HF_ENDPOINT=http://127.0.0.1:{HUB_PORT}", f"MUSTER_MODELS_FOLDER={MODELS_FOLDER}")
 # The page's enrolment line needs an address that the machines reach.
 _MUSTER += (f"MUSTER_PUBLIC_URL=http://{_GATEWAY}:{_DEFAULTS['api_port']}", "./muster")
 # The machine's disk is an overlay, which cannot hold the disks of further machines.
@@ -237,7 +242,9 @@ def _set_up(settings: Settings) -> Laptop:
     publish_checkout(source)
     shutil.copytree(source, laptop.root / "root/muster")
     laptop.shell(_PREPARE)
-    Node(settings, laptop.machine, source.parent).allow_sandbox()
+    node = Node(settings, laptop.machine, source.parent)
+    node.allow_sandbox()
+    node.bring_speech_models()
     lacking = "python3.14 restic gpg git docker nomad consul mmdebstrap bwrap"
     assert "" == laptop.shell(f"for each in {lacking}; do command -v $each || true; done")
     laptop.start()

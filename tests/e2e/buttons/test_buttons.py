@@ -8,12 +8,14 @@ from collections import defaultdict
 from collections.abc import Iterator, Mapping
 from concurrent.futures import Future
 from contextlib import suppress
+from traceback import format_exception
 from typing import TYPE_CHECKING
 
 import pytest
 from playwright.sync_api import Error, expect
 
-from tests.support.browser import take_screenshot
+from standalone.base.product import PRODUCT
+from tests.support.browser import SCREENSHOTS, take_screenshot
 from tests.support.buttons.cases import Case, all_cases
 from tests.support.buttons.lanes import side_by_side
 from tests.support.buttons.owner import CLICK_SECONDS, Owner
@@ -42,6 +44,10 @@ def results(laptop: Laptop, request: pytest.FixtureRequest) -> Iterator[Mapping[
                 with suppress(Error):
                     take_screenshot(page, f"buttons/failed-{case.name}")
                     error.add_note(f"The page shows:\n{page.inner_text('body')[:3000]}")
+                if SCREENSHOTS:  # pytest's own report may be half an hour away
+                    report = PRODUCT / SCREENSHOTS / f"buttons/failed-{case.name}.txt"
+                    report.parent.mkdir(parents=True, exist_ok=True)
+                    report.write_text("".join(format_exception(error)))
                 raise
             finally:
                 with counting:

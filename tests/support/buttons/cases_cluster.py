@@ -53,15 +53,6 @@ def count(owner: Owner, command: str) -> int:
     return sum(int(owner.sh(each, f"pgrep --count --full --exact '{command}'")) for each in members)
 
 
-def follow_advice(owner: Owner, tool: str, title: str) -> None:
-    """Wait until "Needs you" has this button, and press it."""
-    owner.visit("")
-    button = owner.page.locator("#todo").get_by_role("button", name=title).first
-    button.wait_for(timeout=RUN_SECONDS * 1000)
-    with owner.pressing(tool):
-        button.click()
-
-
 @case("flow_scale_expert", "flow_dispatch_job", uses=["plain jobs"])
 def plain_jobs(owner: Owner) -> None:
     deploy(owner, "idle", _SERVICE, "exec sleep 86400")
@@ -108,7 +99,7 @@ def a_member_reboots(owner: Owner) -> None:
 def the_cluster_is_repaired(owner: Owner) -> None:
     name = owner.laptop.clients[-1]
     owner.laptop.shell("systemctl stop nomad", name)
-    follow_advice(owner, "flow_check_cluster", "Check cluster")
+    owner.follow_advice("flow_check_cluster", "Check cluster")
     owner.verify(
         "flow_check_cluster", lambda: owner.sh(name, "systemctl is-active nomad") == "active"
     )
@@ -118,7 +109,7 @@ def the_cluster_is_repaired(owner: Owner) -> None:
 def a_lost_quorum_is_recovered(owner: Owner) -> None:
     name = owner.laptop.server
     owner.laptop.shell(_ABSENT_VOTER.format(address=owner.get(f"machines/{name}")["address"]), name)
-    follow_advice(owner, "flow_recover_cluster", "Recover cluster")
+    owner.follow_advice("flow_recover_cluster", "Recover cluster")
     elected = "journalctl --unit nomad --invocation 0 | grep 'cluster leadership acquired'"
     owner.verify("flow_recover_cluster", lambda: owner.sh(name, elected))
     wait_for("a healthy cluster", lambda: owner.get("cluster")["is_healthy"], 300)
@@ -132,8 +123,8 @@ def a_dead_member_is_retired(owner: Owner) -> None:
     outage = needs_you(owner.page, "Replace dead machine").first
     outage.wait_for(timeout=RUN_SECONDS * 1000)
     if "Retire machine" not in outage.inner_text():  # earlier cases have left volumes on it
-        follow_advice(owner, "replace_machine", "Replace dead machine")
-    follow_advice(owner, "flow_retire_machine", "Retire machine")
+        owner.follow_advice("replace_machine", "Replace dead machine")
+    owner.follow_advice("flow_retire_machine", "Retire machine")
     owner.verify(
         "flow_retire_machine",
         lambda: name not in [each["name"] for each in owner.get("cluster")["members"]],

@@ -10,23 +10,22 @@ from standalone.base.product import PRODUCT
 
 @dataclass(frozen=True)
 class Elsewhere:
+    """Why this entry cannot run an operation, and which one does.
+
+    Unless it `is_pressed` there, that entry does the same work without the page.
+    """
+
     reason: str
     entry: str
+    is_pressed: bool = True
 
 
-_PC, _MODEL = "It needs a PC that boots from the network.", "It needs llama.cpp and a model."
-_CONTROL_NODE = "It needs a control node."
+_MODEL, _CONTROL_NODE = "It needs llama.cpp and a model.", "It needs a control node."
 ELSEWHERE = {
-    "approve_installs": Elsewhere(_PC, "metal/test_install.py"),
-    "inspect_machine": Elsewhere(_PC, "e2e/machines/test_pc_boot.py"),
-    "flow_build_netboot_assets": Elsewhere(
-        "It downloads Debian's installer.", "integration/machines/test_assets_build.py"
-    ),
     "flow_serve_model": Elsewhere(_MODEL, "e2e/page"),
     "flow_stop_model": Elsewhere(_MODEL, "e2e/page"),
-    "flow_place_experts": Elsewhere(_MODEL, "e2e/cluster/test_cluster_up.py"),
-    "flow_add_model": Elsewhere(_MODEL, "e2e/models/test_vision.py"),
-    "use_language_model": Elsewhere(_MODEL, "integration/models"),
+    "flow_place_experts": Elsewhere(_MODEL, "e2e/cluster/test_cluster_up.py", is_pressed=False),
+    "use_language_model": Elsewhere(_MODEL, "integration/models", is_pressed=False),
     "flow_build_cluster": Elsewhere("`up --cluster` has built it.", "e2e/page"),
     "restore_muster": Elsewhere(_CONTROL_NODE, "e2e/household/test_first_pc.py"),
     "move_control_node": Elsewhere(_CONTROL_NODE, "e2e/home/test_move.py"),

@@ -85,6 +85,15 @@ class Owner:
             self.fill(**fields)
         return done
 
+    def follow_advice(self, tool: str, title: str, *, ends: str | None = "COMPLETED") -> Done:
+        """Wait until "Needs you" has this button, and press it."""
+        self.visit("")
+        button = self.page.locator("#todo").get_by_role("button", name=title).first
+        button.wait_for(timeout=RUN_SECONDS * 1000)
+        with self.pressing(tool, ends=ends) as done:
+            button.click()
+        return done
+
     @contextmanager
     def pressing(
         self, tool: str, *, ends: str | None = "COMPLETED", path: str = ""
@@ -127,14 +136,16 @@ class Owner:
             done.ended = self.wait_for_run(done.run, ends)
         self.tallies[tool].seconds += time.monotonic() - began
 
-    def wait_for_run(self, run: str, state: str = "COMPLETED") -> dict[str, Any]:
+    def wait_for_run(self, run: str, state: str | None = "COMPLETED") -> dict[str, Any]:
+        """The run must end in this state, or with None in any."""
+
         def ended() -> dict[str, Any] | None:
             time.sleep(1)  # each look costs Prefect several queries
             return found if (found := self.get(f"runs/{run}"))["state"] in _ENDED else None
 
         found = wait_for(f"the run {run} to end", ended, RUN_SECONDS)
         log = "\n".join(each["message"] for each in found["log"][-25:])
-        assert state == found["state"], f"{found['state']}: {found['cause']}\n{log}"
+        assert state in {None, found["state"]}, f"{found['state']}: {found['cause']}\n{log}"
         return found
 
     def verify(self, tool: str, look: Callable[[], object], seconds: float = CLICK_SECONDS) -> None:

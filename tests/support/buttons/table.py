@@ -26,7 +26,8 @@ def table(tallies: Mapping[str, Tally]) -> str:
         words = ["yes" if each else "-" for each in flags]
         last = f"{tally.seconds:7.0f}" if tally.is_run else ""
         if other := ELSEWHERE.get(tool):
-            last += f"{other.reason} See {other.entry}."
+            how = "Pressed" if other.is_pressed else "Run without the page"
+            last += f"{other.reason} {how} in {other.entry}."
         lines.append(f"{tool:<28}{words[0]:<9}{words[1]:<5}{words[2]:<10}{last}".rstrip())
     own = [tallies.get(tool, Tally()) for tool in offered()]
     lines.append(

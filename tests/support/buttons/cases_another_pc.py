@@ -187,9 +187,7 @@ def power(owner: Owner) -> None:
     wait_for("its return", lambda: status(owner) == "online")
 
     owner.laptop.muster("lab", "stop", PC)
-    owner.visit("")
-    outage = needs_you(page, f"{PC}: offline")
-    outage.wait_for()
+    outage = owner.needs_you(needs_you(page, f"{PC}: offline"))
     with owner.pressing("plan_downtime"):
         press(outage, "Off on purpose")
     expect(outage).to_have_count(0)

@@ -4,7 +4,7 @@ from playwright.sync_api import expect
 
 from tests.support.buttons.cases import ALONE, case
 from tests.support.buttons.cases_another_pc import started_at
-from tests.support.buttons.owner import RUN_SECONDS, Owner
+from tests.support.buttons.owner import Owner
 from tests.support.mission_control import needs_you, press, row
 from tests.support.waiting import wait_for
 
@@ -119,9 +119,7 @@ def a_lost_quorum_is_recovered(owner: Owner) -> None:
 def a_dead_member_is_retired(owner: Owner) -> None:
     name = owner.laptop.clients[-1]
     owner.laptop.muster("lab", "stop", name)
-    owner.visit("")
-    outage = needs_you(owner.page, "Replace dead machine").first
-    outage.wait_for(timeout=RUN_SECONDS * 1000)
+    outage = owner.needs_you(needs_you(owner.page, "Replace dead machine"))
     if "Retire machine" not in outage.inner_text():  # earlier cases have left volumes on it
         owner.follow_advice("replace_machine", "Replace dead machine")
     owner.follow_advice("flow_retire_machine", "Retire machine")

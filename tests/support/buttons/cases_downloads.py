@@ -33,11 +33,13 @@ def _as_pc(owner: Owner, method: str, path: str, **options: Any) -> httpx.Respon
     return run_in_namespace(owner.laptop.machine.netns, send).raise_for_status()
 
 
-@case(_BUILD, uses=["boot"])
+# Not beside a `muster lab boot`, which would install gpg-agent too.
+@case(_BUILD, uses=["boot"], stage=2)
 def lost_boot_files_are_built_again(owner: Owner) -> None:
     """The page offers the build only as a repair. Muster has to install gpg-agent for it."""
     laptop = owner.laptop
     laptop.shell("apt-get remove --yes gpg-agent")  # `up` has brought it for the laboratory
+    laptop.shell("chmod -x /usr/bin/mmdebstrap")  # the optional base system takes minutes
     laptop.shell("mkdir -p muster/var/assets; ln -sfn versions/lost muster/var/assets/live")
     done = owner.follow_advice(_BUILD, "Prepare boot files", ends=None)
     assert "gpg-agent" in done.preview, done.preview
@@ -48,7 +50,7 @@ def lost_boot_files_are_built_again(owner: Owner) -> None:
     owner.verify(_BUILD, lambda: "are complete" in laptop.muster("assets", "check"))
 
 
-@case("inspect_machine", "approve_installs", uses=["boot"])
+@case("inspect_machine", "approve_installs", uses=["boot"], stage=2)
 def a_fake_pc_gets_the_inspection_and_then_the_installer(owner: Owner) -> None:
     page = owner.page
 

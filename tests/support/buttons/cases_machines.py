@@ -107,8 +107,7 @@ def a_service_that_does_not_stay_up(owner: Owner) -> None:
     run, cause = restart()
     assert "did not help" not in cause
     wait_for("the failure's entry", lambda: is_open(run))
-    owner.visit("")
-    failure = needs_you(page, "").filter(has=page.locator(f'a[href*="{run}"]'))
+    failure = owner.needs_you(needs_you(page, "").filter(has=page.locator(f'a[href*="{run}"]')))
     with owner.pressing("dismiss"):
         press(failure, "Dismiss")
     expect(failure).to_have_count(0)

@@ -85,11 +85,22 @@ class Owner:
             self.fill(**fields)
         return done
 
+    def needs_you(self, item: Locator) -> Locator:
+        """Wait until the overview's "Needs you" shows this, however long other cases make it."""
+        more = self.page.locator("#todo").get_by_role("button", name="Show more")
+
+        def is_shown() -> bool:
+            self.page.wait_for_timeout(1000)
+            more.evaluate_all("found => found.forEach(each => each.click())")
+            return item.first.is_visible()
+
+        self.visit("")
+        wait_for(f"{item}", is_shown, RUN_SECONDS)
+        return item.first
+
     def follow_advice(self, tool: str, title: str, *, ends: str | None = "COMPLETED") -> Done:
         """Wait until "Needs you" has this button, and press it."""
-        self.visit("")
-        button = self.page.locator("#todo").get_by_role("button", name=title).first
-        button.wait_for(timeout=RUN_SECONDS * 1000)
+        button = self.needs_you(self.page.locator("#todo").get_by_role("button", name=title))
         with self.pressing(tool, ends=ends) as done:
             button.click()
         return done

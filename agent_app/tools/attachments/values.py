@@ -77,7 +77,7 @@ def amounts_in(text: str) -> list[Amount]:
 def days_in(text: str) -> Iterator[Day]:
     for hit in _dates().finditer(text):
         parts = {name[:-1]: value for name, value in hit.groupdict().items() if value}
-        month, day = _months().get(parts["m"].casefold()) or int(parts["m"]), int(parts["d"])
+        month, day = month_numbers().get(parts["m"].casefold()) or int(parts["m"]), int(parts["d"])
         year = int(f"20{parts['y']}"[-4:]) if "y" in parts else None
         if "/" in hit[0] and month not in _MONTHS:
             month, day = day, month
@@ -113,7 +113,8 @@ def _kinds() -> dict[str, re.Pattern[str]]:
 
 
 @cache
-def _months() -> dict[str, int]:
+def month_numbers() -> dict[str, int]:
+    """By the months' whole and short names in all languages, in lower case."""
     tables = (
         get_month_names(w, locale=code) for code in LANGUAGES for w in ("wide", "abbreviated")
     )
@@ -122,7 +123,7 @@ def _months() -> dict[str, int]:
 
 @cache
 def _dates() -> re.Pattern[str]:
-    month, year, th = "|".join(_months()), r"(?:19|20)\d\d", "(?:st|nd|rd|th)?"
+    month, year, th = "|".join(month_numbers()), r"(?:19|20)\d\d", "(?:st|nd|rd|th)?"
     forms = (
         rf"(?P<y1>{year})-(?P<m1>\d\d)-(?P<d1>\d\d)",
         rf"(?P<d2>\d\d?)[./](?P<m2>\d\d?)[./](?P<y2>{year}|\d\d)",

@@ -13,8 +13,8 @@ from agent_app.tools.drawer.words import searchable
 from fleet.base.frozen import Frozen
 
 _LONGEST = 400
-# A shorter line was ended by its writer, and not by the margin.
-_FULL_LINE = 45
+# A line that the margin has broken has this share of the page's longest, within these bounds.
+_FULL_SHARE, _FULL_LINE, _ALWAYS_FULL = 0.7, 45, 70
 _HEAD = 12
 # Not after "Dr.", "No." or the "15." of a date.
 _SENTENCE_END = re.compile(
@@ -53,7 +53,7 @@ class Passage:
 
 
 def passages_of(document: Document) -> list[Passage]:
-    pieces = [(n, text) for n, page in enumerate(document.pages, 1) for text in _cut(page)]
+    pieces = [(n, text) for n, page in enumerate(document.pages, 1) for text in _cut(page, n)]
     return [
         Passage(number, page, page in document.recognised, text, _words_of(text))
         for number, (page, text) in enumerate(pieces)
@@ -73,8 +73,10 @@ def _words_of(text: str) -> str:
     return searchable(" ".join([text, *days]))
 
 
-def _cut(page: str) -> Iterator[str]:
-    for paragraph in _unwrapped(page):
+def _cut(page: str, number: int) -> Iterator[str]:
+    """Without a last line such as "2 / 3" or "Page 2 of 3"."""
+    footer = rf"\n *(?:[A-Z]\w+ )?{number} ?(?:/|of|von) ?\d{{1,3}}$"
+    for paragraph in _unwrapped(re.sub(footer, "", page)):
         for sentence in _SENTENCE_END.split(" ".join(paragraph.split())):
             yield from textwrap.wrap(sentence, _LONGEST, break_on_hyphens=False)
 
@@ -82,9 +84,11 @@ def _cut(page: str) -> Iterator[str]:
 def _unwrapped(page: str) -> Iterator[str]:
     """The page's lines, joined where only the margin, or a label's colon, has broken them."""
     joined: list[str] = []
-    for line in map(str.strip, page.splitlines()):
+    lines = [each.strip() for each in page.splitlines()]
+    full = min(max(_FULL_SHARE * max(map(len, lines), default=0), _FULL_LINE), _ALWAYS_FULL)
+    for line in lines:
         last = joined[-1] if joined else ""
-        is_wrapped = len(last) >= _FULL_LINE and not (_ROW.search(line) or " | " in last)
+        is_wrapped = len(last) >= full and not (_ROW.search(line) or " | " in last)
         is_open = last.endswith(":") or (line[:1].islower() and not last.endswith(","))
         if joined and not (line and (is_wrapped or is_open)):
             yield " ".join(joined)

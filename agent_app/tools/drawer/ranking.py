@@ -28,7 +28,7 @@ _VAGUE = frozenset({"count", "person", "place"})
 
 @dataclass(frozen=True)
 class Hit:
-    """A letter's answer. `ranked` are its passages, best first, and `quoted` is in their order.
+    """A letter's answer. `ranked` are its passages, best first. `quoted` starts on that page.
 
     `coverage` is the weighted share of the question's words that the letter has. `known` and
     `unknown` count its subjects, and the head has those that are `named`. The question's things
@@ -88,6 +88,7 @@ def hit_in(
     in_head = {term: term.found_in(head) for term in found}
     rows = {term: [term.found_in(each.words) for each in passages] for term in found}
     subjects = [term for term in asked.subjects if term in found]
+    excused = [t for t in asked.subjects if t in weights and t not in found and asked.may_lack(t)]
     details = [rows[term] for term in subjects if not in_head[term]]
 
     near = [_cosine(each, vector) for each in passages]
@@ -105,19 +106,23 @@ def hit_in(
 
     together = {t: max(in_head[t], *rows[t][max(0, best - 1) : best + 2]) for t in found}
     score = share_of(found) + 0.3 * (share_of(in_head) + share_of(together))
-    rivals = [at for at in order[1:3] if scores[at] >= _RIVAL_PASSAGE * scores[best]]
-    once = [rows[term] for term in subjects if sum(rows[term]) == 1]
-    further = [*rivals, *(_best_of(row, order) for row in (values, totals, *details, *once))]
     is_whole = not (details or asked.kinds)
+    # A word that occurs only once may be what is asked for, even in the head.
+    once = [_best_of(rows[term], order) for term in subjects if sum(rows[term]) == 1]
+    further = [
+        *(at for at in order[1:3] if scores[at] >= _RIVAL_PASSAGE * scores[best]),
+        *(_best_of(row, order) for row in (values, totals, *details)),
+        *(at for at in once if passages[at].page == passages[best].page),
+    ]
     return Hit(
         letter,
         passages,
         ranked=[passages[at] for at in order],
         quoted=_opening(passages) if is_whole else _quotation(passages, best, further),
         score=score + 0.5 * max(near) + 0.25 * values[best],
-        coverage=share_of(found),
+        coverage=share_of(found) / (1 - share_of(dict.fromkeys(excused, 1)) or 1),
         known=len(subjects),
-        unknown=len(asked.subjects) - len(subjects),
+        unknown=len(asked.subjects) - len(subjects) - len(excused),
         named=len(subjects) - len(details),
         missing=[n for n, own in asked.things.items() if not own <= {t.word for t in found}],
         has_value=values[best] > 0,
@@ -132,7 +137,7 @@ def answering(hits: Sequence[Hit], asked: Asked) -> list[Hit]:
     close = [e for e in ranked if e.score >= _RIVAL_LETTER * best.score and e.known >= best.known]
     equal = [e for e in close if asked.has("newest") or e.score >= _EQUAL * best.score]
     first = max(equal, key=lambda each: each.letter.dated or date.min)
-    return [first, *(each for each in close if each is not first)][:2]
+    return [first, *(each for each in close if each is not first)][: 1 if first.missing else 2]
 
 
 def _best_of(has: Sequence[float], order: Sequence[int]) -> int:
@@ -152,7 +157,7 @@ def _quotation(passages: Sequence[Passage], best: int, further: Sequence[int]) -
     for each in [*others[:1], *around(1, -1), *others[1:]]:
         if sum(len(known.text) for known in {*chosen, each}) <= _QUOTED:
             chosen.add(each)
-    return sorted(chosen, key=lambda each: each.number)
+    return sorted(chosen, key=lambda each: (each.page != page, each.number))
 
 
 def _opening(passages: Sequence[Passage]) -> Sequence[Passage]:

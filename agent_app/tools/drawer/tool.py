@@ -68,7 +68,7 @@ class DrawerTools(ToolSet):
         if not (hits := answering([each for each in hits if among or each.known], asked)):
             return ToolResult(ok=True, text=translate("drawer-not-found", language))
         quotes = [quote(each.letter, each.quoted, language) for each in hits]
-        text = "\n\n".join([*_doubts(asked, hits[0], language), *quotes])
+        text = "\n\n".join([*_doubts(asked, hits, language), *quotes])
         return ToolResult(ok=True, text=text, untrusted=True)
 
     async def _settle(self, given: Arguments) -> Arguments:
@@ -110,9 +110,10 @@ def _source(letter: Letter, passage: Passage, language: str) -> str:
     return translate("drawer-source", language, name=literal(letter.name), page=passage.page)
 
 
-def _doubts(asked: Asked, hit: Hit, language: str) -> Iterator[str]:
+def _doubts(asked: Asked, hits: Sequence[Hit], language: str) -> Iterator[str]:
     """Why the quotation may not be the answer."""
-    if asked.has("summing") and asked.has("joining") and asked.kinds[:1] in {(), ("amount",)}:
+    hit, is_of_several = hits[0], asked.has("joining") or hits[1:]
+    if asked.has("summing") and is_of_several and asked.kinds[:1] in {(), ("amount",)}:
         yield translate("drawer-no-sum", language)
     elif hit.missing:
         yield translate("drawer-missing", language, thing=literal(hit.missing[0]))

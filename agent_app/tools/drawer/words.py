@@ -30,7 +30,7 @@ class Term:
     synonyms: tuple[str, ...] = ()
     weight: float = 1
     has_parts: bool = False
-    whole: str = ""
+    whole: Term | None = None
 
     @property
     def is_weak(self) -> bool:
@@ -43,14 +43,15 @@ class Term:
     @property
     def query(self) -> str:
         """A MATCH expression of trigrams for all texts that `found_in` accepts, and a few more."""
-        forms = filter(None, (self.word, self.whole, *self.synonyms))
-        return " OR ".join(f'"{_literal(each)}"' for each in forms)
+        own = [f'"{_literal(each)}"' for each in (self.word, *self.synonyms)]
+        return " OR ".join([*own, self.whole.query] if self.whole else own)
 
     def found_in(self, words: str) -> float:
         """1 if a `searchable` text has the word, less for a synonym, and else 0."""
-        if _has(self.word, words) or (self.whole and _has(self.whole, words)):
+        if _has(self.word, words):
             return 1
-        return 0.8 if any(_has(each, words) for each in self.synonyms) else 0
+        own = 0.8 if any(_has(each, words) for each in self.synonyms) else 0
+        return max(own, self.whole.found_in(words) if self.whole else 0)
 
 
 @dataclass(frozen=True)
@@ -68,6 +69,11 @@ class Asked:
     @property
     def subjects(self) -> list[Term]:
         return [each for each in self.terms if each.is_subject]
+
+    def may_lack(self, term: Term) -> bool:
+        """Whether it is a verb, which a letter can answer without."""
+        is_noun = any(term.word in each for each in self.things.values())
+        return not is_noun and bool(pattern("verb").fullmatch(term.word))
 
     def has(self, name: str) -> bool:
         return has(name, self.text)
@@ -136,10 +142,11 @@ def _terms(word: str) -> Iterator[Term]:
     # A keyboard without umlauts spells them with an e.
     respelt = {re.sub("(?<=[aou])e", "", word)} - {word} if word[_INSIDE:] else set()
     synonyms = {found for each in (word, *respelt) for found in _synonyms_of(each)} | respelt
-    yield Term(word, tuple(sorted(synonyms - {word})), weight, has_parts=bool(parts))
+    whole = Term(word, tuple(sorted(synonyms - {word})), weight, has_parts=bool(parts))
+    yield whole
     for part in parts:
         share = _WEAK if part in _listed("weak") else _PART
-        yield Term(part, tuple(sorted(_synonyms_of(part) - {part})), share, whole=word)
+        yield Term(part, tuple(sorted(_synonyms_of(part) - {part})), share, whole=whole)
 
 
 def _parts(word: str) -> tuple[str, ...]:

@@ -36,6 +36,12 @@ patterns:
   summing: together|in total|altogether|in all|combined|add up|adds up|added up|sum|plus|total (of|for) (all|both)|zusammen\w*|insgesamt|addier\w*|summe (aller|der|von)
   adding: (please |bitte )?(add up|add together|sum up|total up|addiere?|(rechne|zahle?)(?=.* zusammen))
   joining: and|plus|und|sowie
+  # In a sum, these choose letters by their dates.
+  last_year: last year|(letzte[ns]|vorige[ns]|vergangene[ns]) jahr(es)?|vorjahr
+  this_year: this year|diese[ms] jahr(es)?|heuer
+  range: to|until|through|between|bis|zwischen
+  # Probably a verb, which a letter may put in other words: "being turned off".
+  verb: \w{3,}(ed|ing)|(ab|an|auf|aus|ein)?ge\w{3,}(t|en)
   newest: latest|newest|last|recent|current|new|now|letzte\w?|neueste\w?|aktuell\w*|neue\w?|jetzt
   continuing: and|also|what about|how about|und|auch
   doing: call|ring|pay|paid|send|cancel|book|anrufen|(be)?zahlen|bezahlt|uberweisen|uberwiesen|kundigen
@@ -51,7 +57,8 @@ patterns:
   # In a letter: what stands beside its main amount, and beside a deadline.
   total: >-
     total|amount (due|payable|owed)|(balance|payment) due|to pay|please (pay|transfer)|you owe|
-    gesamt\w*|rechnungs(betrag|summe)|end(betrag|summe)|zahlbetrag|zu zahlen\w*|summe|uberweisen|nachzahlung
+    gesamt\w*|rechnungs(betrag|summe)|end(betrag|summe)|zahlbetrag|zu zahlen\w*|summe|uberweisen|nachzahlung|
+    refund|erstattung|guthaben
   price: costs?|price|fees?|premium|contribution|charge|rent|penalty|fine|\w*(kosten|kostet|preis|gebuhr|beitrag|betrag|miete)|bussgeld|verwarnungsgeld
   partial: >-
     sub ?total|net|(?<!incl )(?<!including )(?<!inc )vat|before|previous|last|opening|limit|up to|minimum|
@@ -83,7 +90,7 @@ prefixes: ver ent
 # These say nothing about which passage is meant.
 idle: >-
   a an the of on at to for from with by in into and or so but also not no any please ok okay just up out about as than then if that this these those
-  it its they them their there here he she his her him i me my we us our you your s t d ll ve re m is are was were be been am do does did have has had
+  it its they them their there here he she his her him i me my we us our you your s t d ll ve re m is are was were be been being having am do does did have has had
   can could would should will shall must may might what whats which when where who whom whose why how much many tell show find search look read give
   say says said know again still exactly actually according mention mentioned mentions drawer kept keep letter letters get got getting need needs
   supposed going go all both two together altogether combined add adds added come comes came plus each per like want wants wanted one some
@@ -111,7 +118,7 @@ synonyms: >-
   deadline due latest until frist fällig spätestens | bill invoice statement rechnung abrechnung |
   phone telephone tel call ring hotline telefon rufnummer anrufen | number no nr nummer | reference ref aktenzeichen kassenzeichen zeichen verwendungszweck |
   cancel cancellation terminate termination quit kündigen kündigung widerruf stornieren absagen |
-  refund reimburse repay credit erstattung erstatten guthaben gutschrift rückzahlung | nachzahlung arrears shortfall nachzahlen |
+  refund reimburse repay credit back zurück erstattung erstatten guthaben gutschrift rückzahlung | nachzahlung arrears shortfall nachzahlen |
   instalment installment abschlag rate vorauszahlung | premium contribution subscription fee dues beitrag prämie |
   excess deductible selbstbeteiligung selbstbehalt eigenanteil | deposit kaution anzahlung | fine penalty ticket bußgeld verwarnungsgeld strafe strafzettel knöllchen |
   speeding speed geschwindigkeit geblitzt blitzer | parking parked parken geparkt stellplatz | permit ausweis genehmigung |
@@ -140,4 +147,5 @@ synonyms: >-
   salary wage payslip earn gehalt lohn | employer arbeitgeber | benefit allowance kindergeld zuschuss | savings sparen sparkonto | bank sparkasse |
   plumber plumbing klempner sanitär | roof roofer roofing dach dachdecker | smoke rauchmelder rauchwarnmelder | lift elevator aufzug fahrstuhl |
   closed closure close geschlossen schließtage schließung | open opening geöffnet öffnungszeiten | donation donate spende | lawyer solicitor anwalt kanzlei |
+  dishwasher spülmaschine geschirrspüler | fridge refrigerator kühlschrank | oven cooker herd backofen | parcel package paket |
   contact ansprechpartner kontakt | chimney sweep schornsteinfeger kaminkehrer | warranty guarantee garantie gewährleistung

@@ -112,6 +112,25 @@ def test_sums_are_computed_or_declined(home: Home, question: str, expected: str)
     assert expected in ask(home, question).replace("€58.90 and £184.50", "£184.50 and €58.90")
 
 
+def test_a_sum_takes_only_the_letters_of_its_period(home: Home) -> None:
+    for month, fee in (("August", 1), ("September", 20), ("October", 300), ("November", 4000)):
+        text = f"Judo club\n9 {month} 2026\nTotal | £{fee}.00"
+        upload(home, f"judo-{fee}.txt", text.encode()).raise_for_status()
+    assert "£4,321.00" in ask(home, "what did we pay for judo in total?")
+    assert "£4,320.00" in ask(
+        home, "what did judo cost altogether from September to November 2026?"
+    )
+
+
+def test_a_verb_that_the_letter_lacks_does_not_hide_it(home: Home) -> None:
+    assert "3 March 2037" in ask(home, "when is the water being turned off?")
+
+
+def test_a_compound_is_found_by_its_translation(home: Home) -> None:
+    upload(home, "receipt.txt", b"Dishwasher D-5\nTotal | 598 EUR").raise_for_status()
+    assert ask(home, "Was hat die Spülmaschine gekostet?").startswith("receipt.txt, Seite 1")
+
+
 def test_a_deadline_becomes_a_reminder_only_on_request(home: Home) -> None:
     assert "15 February 2037" in ask(home, GAS, "and by when?", conversation="due")
     assert [] == get(home, "reminders")

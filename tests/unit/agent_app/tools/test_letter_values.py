@@ -9,6 +9,7 @@ from agent_app.documents.reading import Document
 from agent_app.tools.attachments.values import amounts_in, days_in, invents
 from agent_app.tools.drawer.deadlines import wish_in
 from agent_app.tools.drawer.letters import date_of, passages_of
+from agent_app.tools.drawer.periods import period_in
 
 TODAY = date(2027, 1, 9)
 
@@ -84,3 +85,26 @@ def test_passages_are_sentences_and_rows_with_their_pages() -> None:
 def test_a_wish_needs_a_letters_date(text: str, language: str, expected: str | None) -> None:
     wish, now = wish_in(text, language), datetime(2027, 1, 9, tzinfo=UTC)
     assert expected == (wish and f"{wish.moment(date(2027, 3, 10), now):%m-%d %H:%M}")
+
+
+def test_a_letterhead_is_not_joined_with_the_date_and_a_page_number_is_dropped() -> None:
+    head = "Harcourt Property Management, 20 Castle Street, Leeds"
+    body = "In line with the local index, the monthly rent for your flat rises to £947.00 from the"
+    page = f"{head}\n18 December 2026\n{body}\n1st of April.\nPage 1 of 2"
+    passages = passages_of(Document("a.pdf", (page, "")))
+    assert [head, "18 December 2026", f"{body} 1st of April."] == [each.text for each in passages]
+
+
+@pytest.mark.parametrize(
+    ("text", "months"),
+    [
+        ("piano from October to December", [(2026, 10), (2026, 11), (2026, 12)]),
+        ("piano between November and January", [(2026, 11), (2026, 12), (2027, 1)]),
+        ("piano im März und Mai 2025", [(2025, 3), (2025, 5)]),
+        ("piano last year", [(2026, month) for month in range(1, 13)]),
+        ("piano in October", []),
+    ],
+)
+def test_a_sums_period(text: str, months: list[tuple[int, int]]) -> None:
+    period = period_in(text, TODAY)
+    assert (months, "piano") == (sorted(period.months or ()), period.rest.split()[0])

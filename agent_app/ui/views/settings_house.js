@@ -46,7 +46,9 @@ export function House() {
   return card(
     "Home Assistant",
     loaded(house, status =>
-      status.url ? h("ul", { class: "items" }, row(status)) : empty("rooms", t("house.none"), h("p", null, t("house.help"))),
+      status.url
+        ? h("ul", { class: "items" }, row(status))
+        : empty("rooms", t("house.none"), h("p", null, t("house.help"))),
     ),
     house.data && !house.data.url && button(t("house.connect"), () => connect(null), "primary"),
   );

@@ -51,6 +51,7 @@ NEW_PC = "pc-3f9a1c"
 VIEWS = (
     "overview",
     "lists",
+    "letters",
     "rooms",
     "machines",
     *(f"machines/attic-2/{tab}" for tab in ("health", "hardware", "timeline", "jobs", "runs")),

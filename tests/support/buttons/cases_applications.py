@@ -84,6 +84,11 @@ def in_diary(owner: Owner, script: str) -> str:
     return owner.sh(client_of(owner), f"docker exec -w /data muster-diary-web-1 {script}")
 
 
+def diary_files(owner: Owner) -> set[str]:
+    """BusyBox's ls would garble their names."""
+    return {each.removeprefix("./") for each in in_diary(owner, "find -type f").splitlines()}
+
+
 def offer_edition(owner: Owner, edition: str) -> None:
     write_store(owner.laptop.root / "root/store", {"Diary": DIARY.format(edition=edition)})
 
@@ -136,7 +141,7 @@ def a_file_is_uploaded_renamed_deleted_and_brought_back(owner: Owner) -> None:
     owner.verify("backup_volume_as_is", lambda: saved_file(owner, "diary", "final.txt"))
     with owner.pressing("delete_file"):
         press(page, f"Delete {RENAMED}")
-    owner.verify("delete_file", lambda: in_diary(owner, "ls") == "index.html")
+    owner.verify("delete_file", lambda: diary_files(owner) == {"index.html"})
     expect(row(page, RENAMED)).to_have_count(0)
 
     press(page, "Get a file back")
@@ -155,7 +160,7 @@ def an_update_gets_the_new_image_and_a_rollback_the_old_one_with_its_data(owner:
     in_diary(owner, "touch later")
     operate(owner, "flow_roll_back_expert", "diary", "Roll back")
     owner.verify("flow_roll_back_expert", lambda: diary(owner) == "1.0 a")
-    assert {RENAMED, "index.html"} == set(in_diary(owner, "ls").splitlines())
+    assert {RENAMED, "index.html"} == diary_files(owner)
 
 
 @case("flow_deploy_expert", uses=["diary"])
@@ -169,7 +174,7 @@ def the_stores_next_edition_is_an_update(owner: Owner) -> None:
     with owner.pressing("flow_deploy_expert"):
         press(page, "Deploy")
     owner.verify("flow_deploy_expert", lambda: diary(owner).startswith("2.0"))
-    assert RENAMED in in_diary(owner, "ls")
+    assert RENAMED in diary_files(owner)
 
 
 @case("remove_job", "restore_volume", uses=["diary"])

@@ -46,7 +46,7 @@ def packages(owner: Owner) -> None:
 def a_cancelled_installation_ends_with_what_happened(owner: Owner) -> None:
     name, page = owner.laptop.server, owner.page
     wait = "touch /run/slow-begun; until [ -e /run/slow-go ]; do sleep 0.5; done"
-    owner.sh(name, "dpkg --purge slow; rm /run/slow-*")  # from an earlier run on a standing laptop
+    owner.sh(name, "dpkg --purge slow; rm -r /run/slow-* /srv/own")  # left by an earlier run
     offer_package(owner.laptop, name, "slow", postinst=wait)
     run = owner.operate("install_package", f"machines/{name}", ends=None, package="slow").run
     try:

@@ -68,6 +68,8 @@ job "notes" {
   }
 }
 """
+# While a volume is restored or moved, its machine takes no jobs, so a plan for it would be refused.
+CLIENT = ("client",)
 LETTER, RENAMED = "Brief an Jürgen (2).txt", "Zoë's letter, final.txt"
 
 
@@ -101,7 +103,7 @@ def operate(owner: Owner, tool: str, name: str, button: str) -> str:
     return done.preview
 
 
-@case("flow_deploy_expert", "publish_job", uses=["diary"])
+@case("flow_deploy_expert", "publish_job", uses=CLIENT)
 def an_application_from_the_store_is_closed_until_it_is_opened(owner: Owner) -> None:
     page = owner.page
     owner.laptop.shell(RELEASE.format(release="a"), client_of(owner))
@@ -124,7 +126,7 @@ def an_application_from_the_store_is_closed_until_it_is_opened(owner: Owner) -> 
     owner.verify("publish_job", lambda: diary(owner) == "1.0 a")
 
 
-@case("rename_file", "delete_file", "restore_volume", uses=["diary"])
+@case("rename_file", "delete_file", "restore_volume", uses=CLIENT)
 def a_file_is_uploaded_renamed_deleted_and_brought_back(owner: Owner) -> None:
     page = owner.page
     open_application(owner, "diary", "Files")
@@ -152,7 +154,7 @@ def a_file_is_uploaded_renamed_deleted_and_brought_back(owner: Owner) -> None:
     expect(row(page, RENAMED)).to_be_visible()
 
 
-@case("update_job", "flow_roll_back_expert", uses=["diary"])
+@case("update_job", "flow_roll_back_expert", uses=CLIENT)
 def an_update_gets_the_new_image_and_a_rollback_the_old_one_with_its_data(owner: Owner) -> None:
     owner.laptop.shell(RELEASE.format(release="b"), client_of(owner))
     assert re.search(r"diary: \w+ → \w+", operate(owner, "update_job", "diary", "Update"))
@@ -163,7 +165,7 @@ def an_update_gets_the_new_image_and_a_rollback_the_old_one_with_its_data(owner:
     assert {RENAMED, "index.html"} == diary_files(owner)
 
 
-@case("flow_deploy_expert", uses=["diary"])
+@case("flow_deploy_expert", uses=CLIENT)
 def the_stores_next_edition_is_an_update(owner: Owner) -> None:
     page = owner.page
     offer_edition(owner, "2.0")
@@ -177,7 +179,7 @@ def the_stores_next_edition_is_an_update(owner: Owner) -> None:
     assert RENAMED in diary_files(owner)
 
 
-@case("remove_job", "restore_volume", uses=["diary"])
+@case("remove_job", "restore_volume", uses=CLIENT)
 def a_removal_keeps_the_data_and_deleted_data_returns_from_its_backup(owner: Owner) -> None:
     page, client = owner.page, client_of(owner)
 
@@ -202,7 +204,7 @@ def a_removal_keeps_the_data_and_deleted_data_returns_from_its_backup(owner: Own
     owner.verify("restore_volume", has_letter)
 
 
-@case("move_volume", uses=["guestbook"])
+@case("move_volume", uses=CLIENT)
 def an_application_moves_with_its_data(owner: Owner) -> None:
     """After the tutorial, its target still has the copy from before it was replaced."""
     source = machine_of(owner, "guestbook")
@@ -217,7 +219,7 @@ def an_application_moves_with_its_data(owner: Owner) -> None:
     assert not container(owner, source, "guestbook")
 
 
-@case("flow_restart_job", "flow_stop_expert", "restore_volume", "start_job", uses=["guestbook"])
+@case("flow_restart_job", "flow_stop_expert", "restore_volume", "start_job", uses=CLIENT)
 def an_application_restarts_stops_is_restored_and_starts(owner: Owner) -> None:
     machine = machine_of(owner, "guestbook")
     before, backup = container(owner, machine, "guestbook"), newest_backup(owner, "guestbook")
@@ -239,7 +241,7 @@ def an_application_restarts_stops_is_restored_and_starts(owner: Owner) -> None:
     owner.verify("start_job", lambda: ENTRY in entries(owner, machine))
 
 
-@case("add_volume", uses=["guestbook"])
+@case("add_volume", uses=CLIENT)
 def a_plain_jobs_volume_is_created_from_its_plan(owner: Owner) -> None:
     page, client = owner.page, client_of(owner)
     owner.visit("cluster")

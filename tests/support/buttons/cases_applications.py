@@ -34,9 +34,11 @@ services:
     volumes: ["/DATA/AppData/$AppID:/data"]
 x-casaos: {{port_map: "8410", version: "{edition}", title: {{en_US: Diary}}}}
 """
-# Like the tutorial's image, with a file that tells the releases apart.
+# Like the tutorial's image, with a file that tells the releases apart. Without dates, it has
+# the same digest on each machine.
 RELEASE = """cd "$(mktemp -d)"; mkdir bin; cp /usr/bin/busybox bin/
-"$PWD/bin/busybox" --install bin; echo {release} >release; tar -czf image.tar.gz bin release
+"$PWD/bin/busybox" --install bin; echo {release} >release
+tar --sort=name --mtime=@0 -c bin release | gzip -n >image.tar.gz; touch -d @0 image.tar.gz
 skopeo copy --dest-tls-verify=false tarball:image.tar.gz docker://127.0.0.1:5000/library/diary"""
 NOTES = """\
 job "notes" {
@@ -91,6 +93,12 @@ def diary_files(owner: Owner) -> set[str]:
     return {each.removeprefix("./") for each in in_diary(owner, "find -type f").splitlines()}
 
 
+def publish_release(owner: Owner, release: str) -> None:
+    """Each machine has a registry of its own, and the last case moves the diary."""
+    for machine in owner.laptop.server, client_of(owner):
+        owner.laptop.shell(RELEASE.format(release=release), machine)
+
+
 def offer_edition(owner: Owner, edition: str) -> None:
     write_store(owner.laptop.root / "root/store", {"Diary": DIARY.format(edition=edition)})
 
@@ -106,7 +114,7 @@ def operate(owner: Owner, tool: str, name: str, button: str) -> str:
 @case("flow_deploy_expert", "publish_job", uses=CLIENT)
 def an_application_from_the_store_is_closed_until_it_is_opened(owner: Owner) -> None:
     page = owner.page
-    owner.laptop.shell(RELEASE.format(release="a"), client_of(owner))
+    publish_release(owner, "a")
     offer_edition(owner, "1.0")
     owner.visit("deploy")
     press(page, "Another store")
@@ -156,7 +164,7 @@ def a_file_is_uploaded_renamed_deleted_and_brought_back(owner: Owner) -> None:
 
 @case("update_job", "flow_roll_back_expert", uses=CLIENT)
 def an_update_gets_the_new_image_and_a_rollback_the_old_one_with_its_data(owner: Owner) -> None:
-    owner.laptop.shell(RELEASE.format(release="b"), client_of(owner))
+    publish_release(owner, "b")
     assert re.search(r"diary: \w+ → \w+", operate(owner, "update_job", "diary", "Update"))
     owner.verify("update_job", lambda: diary(owner) == "1.0 b")
     in_diary(owner, "touch later")

@@ -1,6 +1,6 @@
 condition-room-deaf = Der Raum { $subject } hört nichts: { $state ->
         [off] Sein PC antwortet nicht
-        [stopped] Musters Raumdienst läuft nicht
+        [stopped] Es liegt an Muster, nicht an seinem Mikrofon
        *[deaf] Sein Mikrofon funktioniert nicht
     }
 condition-room-deaf-consequence = der Raum { $subject } hört nichts

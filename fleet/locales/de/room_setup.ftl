@@ -109,5 +109,5 @@ room-state = { $state ->
         [silent] Hört nicht zu, weil der Lautsprecher nicht funktioniert
         [off] Hört nichts: Der PC antwortet nicht
         [retired] Braucht einen anderen PC
-       *[stopped] Hört nichts: Musters Raumdienst läuft nicht
+       *[stopped] Hört nichts: Es liegt an Muster, nicht am Mikrofon
     }

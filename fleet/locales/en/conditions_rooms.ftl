@@ -1,6 +1,6 @@
 condition-room-deaf = The room { $subject } cannot hear: { $state ->
         [off] its PC does not answer
-        [stopped] Muster's room service is not running
+        [stopped] the fault is in Muster, not in its microphone
        *[deaf] its microphone does not work
     }
 condition-room-deaf-consequence = the room { $subject } cannot hear

@@ -111,5 +111,5 @@ room-state = { $state ->
         [silent] Does not listen, because the speaker does not work
         [off] Cannot hear: its PC does not answer
         [retired] Needs another PC
-       *[stopped] Cannot hear: Muster's room service is not running
+       *[stopped] Cannot hear: the fault is in Muster, not in the microphone
     }

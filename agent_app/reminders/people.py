@@ -5,7 +5,7 @@ from dataclasses import dataclass
 
 from agent_app.records import personal_prefix
 from agent_app.reminders.reminder import OPERATORS
-from catalogue.home import phones
+from catalogue.home.editable import phones
 from fleet.base.messages import fold
 from fleet.home.keys import OWNER, Keyring, KeyRole
 from fleet.home.settings import Settings

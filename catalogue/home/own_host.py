@@ -58,7 +58,7 @@ def create_key(
 @local("key revoke", needs_registry=False)
 def revoke_key(host: Host, name: Name) -> HostSteps:
     """Revoke a key of the agent."""
-    from catalogue.home import phones
+    from catalogue.home.editable import phones
     from fleet.home.keys import Keyring
 
     (keys := Keyring(host.settings)).revocable(name)

@@ -137,7 +137,7 @@ def notify(
     Asks for an address such as ntfys://ntfy.example/TOPIC, or reads it from standard input, because
     it is a secret. It is saved once it has accepted a test message.
     """
-    from catalogue.home import phones
+    from catalogue.home.editable import phones
     from fleet.base.messages import language_of
     from fleet.home.keys import Keyring
 

@@ -15,7 +15,7 @@ const connect = url =>
     title: t("house.connect"),
     submit: t("house.submit"),
     body: [
-      field(t("house.url"), "url", { inputMode: "url", defaultValue: url ?? "http://homeassistant.local:8123" }),
+      field(t("house.url"), "url", { inputMode: "url", defaultValue: url ?? "homeassistant.local" }),
       field(t("house.token"), "token", { type: "password", autocomplete: "new-password", maxLength: 2000 }),
       h("small", null, t("house.token-help")),
       h("small", null, t("house.privacy")),

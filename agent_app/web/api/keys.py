@@ -13,7 +13,8 @@ from agent_app.web.auth.access import LOCAL
 from agent_app.web.auth.links import Invitation, invitation_for
 from agent_app.web.bodies import StrictBody
 from agent_app.web.context import Requester, UseKey, UseWeb
-from catalogue.home import own_host, phones
+from catalogue.home import own_host
+from catalogue.home.editable import phones
 from catalogue.requests import titles
 from fleet.base.messages import LANGUAGES, localized, translations
 from fleet.home.keys import Forbidden, Key, KeyRole, NewKey, outside_denied, wants_logs

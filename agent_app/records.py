@@ -69,7 +69,8 @@ class Caller(Frozen):
     needs approval. `approval`, set only by the approval gate, is the id of the approval for this
     call; tools use it as an idempotency key. `language` is the reply language. `by_model` means the
     call comes from a language model, not a direct user command. `doubted` means the user may not
-    have asked for it, so no policy allows a write.
+    have asked for it, so no policy allows a write. `said_at` is when the turn arrived, if the call
+    is a turn's.
     """
 
     conversation: str
@@ -83,6 +84,7 @@ class Caller(Frozen):
     by_model: bool = False
     doubted: bool = False
     reach: Reach = HOME_ONLY
+    said_at: datetime | None = Field(default=None, exclude=True)
 
     @property
     def room(self) -> str | None:

@@ -95,6 +95,7 @@ class Turn:
             origin=self.origin,
             tainted=self.tainted,
             language=self.language,
+            said_at=self.said_at,
         )
 
     @property

@@ -6,7 +6,7 @@ error, because an error would mark the conversation as untrusted.
 
 from collections.abc import Awaitable, Callable, Sequence
 from dataclasses import replace
-from datetime import timedelta
+from datetime import datetime, timedelta
 from functools import partial
 from typing import Any
 
@@ -20,7 +20,7 @@ from agent_app.reminders.answers import Answers
 from agent_app.reminders.book import Change, Reminders, owner_of, sent_by
 from agent_app.reminders.names import Meant
 from agent_app.reminders.questions import Question
-from agent_app.reminders.reminder import Kind, Reminder, is_untrusted, placed
+from agent_app.reminders.reminder import Kind, Reminder, called, is_untrusted, placed
 from agent_app.reminders.request import Request, split, timer_name
 from agent_app.tools.people import recipient
 from fleet.base.messages import localized, word_list
@@ -30,6 +30,8 @@ from fleet.base.times.placing import TimeMissing
 from fleet.base.times.reading import read
 from standalone.base.errors import InvalidRequest
 
+# A longer gap is more likely a clock that was set, or a host that slept.
+_LONGEST_DELAY = timedelta(minutes=15)
 _WORDS = {"type": "string", "maxLength": 1000}
 _WHEN = _WORDS | {"description": "The owner's words for the time."}
 _WHICH = _WORDS | {"description": "The owner's words for it."}
@@ -170,15 +172,21 @@ class ReminderTools(ToolSet):
             may_agree = bool((said := read(when)) and said.is_complete)
             question = self._answers(caller).about_unused(request, may_agree=may_agree)
             raise _Asking(question, arguments=waiting, asks=asks, may_agree=may_agree)
+        start = _when_said(caller, self._reminders.now())
+        book = replace(self._reminders, now=lambda: start)
         try:
+            if not when and (person := fields.get("recipient")):
+                name = called(person, caller.language, "for")
+                raise localized(TimeMissing, "reminder-when-for", for_whom=name)
             if not when:
                 raise localized(TimeMissing, f"{kind}-when")
-            added = await self._reminders.add(kind, when, text, language=caller.language, **fields)
+            added = await book.add(kind, when, text, language=caller.language, **fields)
         except InvalidRequest as error:
             if kind == "timer" or not isinstance(error, TimeMissing):
                 waiting[asks] = ""
             raise _Asking(_worded(error, caller), arguments=waiting, asks=asks) from None
-        return self._stored(f"{kind}-set", [added], caller)
+        text = Answers(start, caller.language).about(f"{kind}-set", added)
+        return ToolResult(ok=True, text=text, data={"reminder": added.model_dump(mode="json")})
 
     def _place(self, name: str, caller: Caller) -> dict[str, str]:
         """Whose it is and where it rings: the caller's own, unless it is for another person."""
@@ -255,6 +263,13 @@ async def _answered(
         return ToolResult(ok=False, text=asking.text, data=data)
     except InvalidRequest as error:
         return ToolResult(ok=False, text=_worded(error, caller))
+
+
+def _when_said(caller: Caller, now: datetime) -> datetime:
+    """The moment from which a time counts. A busy host may take a minute to understand a turn."""
+    said = caller.said_at
+    is_recent = said is not None and timedelta(0) <= now - said <= _LONGEST_DELAY
+    return said.astimezone(now.tzinfo) if said and is_recent else now
 
 
 def _request(given: Arguments, time_key: str, text_key: str, caller: Caller) -> Request:

@@ -56,6 +56,7 @@ reminder-late = { $said } Das kommt verspätet: Es war { $when } fällig.
 
 timer-when = Für wie lange? Noch läuft kein Timer.
 reminder-when = Wann soll ich dich erinnern? Noch ist nichts gestellt.
+reminder-when-for = Wann soll die Erinnerung { $for_whom } klingeln? Noch ist nichts gestellt.
 reminder-period-unread = Ich kann { $words } nicht als Tag oder Zeit lesen und würde darum etwas anderes beantworten. Welchen Tag oder Zeitraum meinst du?
 reminder-on-the = am { $day }
 reminder-time-in = { $time } { $place } Zeit

@@ -56,6 +56,7 @@ reminder-late = { $said } This is late: it was due { $when }.
 
 timer-when = For how long? No timer runs yet.
 reminder-when = When should I remind you? Nothing is set yet.
+reminder-when-for = When should the reminder { $for_whom } ring? Nothing is set yet.
 reminder-period-unread = I cannot fit { $words } into a day or a time, so I would answer another question. Which day or period do you mean?
 reminder-on-the = on the { $day }
 reminder-time-in = { $time } { $place } time

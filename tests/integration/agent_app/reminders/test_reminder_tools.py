@@ -288,3 +288,21 @@ def test_an_empty_agenda_names_its_period(owner: Owner) -> None:
         "No reminder is coming up for tomorrow from 12:00 to 18:00.",
         "No reminder is coming up from today to Sunday, 10 January 2027.",
     ] == [owner.calls("agenda", day=day) for day in ("tomorrow", "tomorrow afternoon", "this week")]
+
+
+@pytest.mark.parametrize(
+    ("tool", "arguments"),
+    [
+        ("set_timer", {"duration": "7 minutes"}),
+        ("set_reminder", {"when": "in 7 Minuten", "text": "Tee"}),
+    ],
+)
+@pytest.mark.parametrize(("delay", "left"), [(45, 375), (3600, 420), (-30, 420)])
+def test_a_length_counts_from_when_it_was_said(
+    owner: Owner, tool: str, arguments: dict[str, str], delay: int, left: int
+) -> None:
+    """Unless the clock has jumped since."""
+    said_at = owner.now - timedelta(seconds=delay)
+    owner.caller = owner.caller.model_copy(update={"said_at": said_at})
+    assert "7 minutes" in owner.calls(tool, **arguments)
+    assert [owner.now + timedelta(seconds=left)] == [each.due_at for each in owner.stored()]

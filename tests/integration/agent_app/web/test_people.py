@@ -96,7 +96,8 @@ def test_a_reminder_rings_for_its_person(home: Home, phone: Webhook) -> None:
 
 @pytest.mark.usefixtures("phone")
 def test_whoever_set_it_can_complete_change_and_cancel_it(home: Home) -> None:
-    assert "When" in home.say("ben", "remind Anna to call the school")
+    assert "für Anna klingeln?" in home.say("olga", "erinnere Anna an den Müll", "de")
+    assert "for Anna ring?" in home.say("ben", "remind Anna to call the school")
     assert "for Anna, tomorrow at 09:00" in home.say("ben", "tomorrow at 9 am")
     assert "for Anna, tomorrow at 10:00" in home.say("ben", "no, make it 10")
     assert [] == reminders(home, "olga")

@@ -29,7 +29,7 @@ def test_a_reminder_that_was_set_before_a_restart_rings_once(
         rings = page.locator("#ringing .ring")
         with api_and_agent(settings):
             sign_in(page, settings)
-            post(settings, "chat", text="hello")  # the first turn is slow
+            post(settings, "chat", text="how long is left on my timer")  # the first turn is slow
             answer = post(settings, "chat", text="ok remind me in ten seconds to drain the pasta")
             assert answer["text"].startswith("Set: Reminder “drain the pasta”, in 10 seconds")
         assert 1 == count("reminders WHERE rang_at IS NULL")

@@ -18,6 +18,7 @@ from agent_app.assembly import assembled
 from agent_app.background import repeating
 from agent_app.rooms.child import run_if_needed
 from agent_app.web_server import WebServer
+from fleet.base.processes.async_tasks import cancel_all
 from fleet.home.settings import Settings, load_settings
 from standalone.base.errors import MusterError
 
@@ -34,11 +35,14 @@ async def serve(settings: Settings) -> None:
         freeze_heap()
         web = WebServer(services)
         await asyncio.to_thread(web.start)
+        household = services.pipelines.understanding.sources.household
+        warming = asyncio.create_task(household.warm_up())
         try:
             async with repeating(partial(run_if_needed, settings), 1):
                 await stopping.wait()
         finally:
             log.info("the agent stops")
+            await cancel_all(warming)
             await asyncio.to_thread(web.stop)
 
 

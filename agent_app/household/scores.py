@@ -39,8 +39,10 @@ class Scores:
     def __init__(self, embedder: Embedder, cache: Path) -> None:
         self._embedder, self._cache = embedder, cache
         self._training: asyncio.Task[Classifier] | None = None
+        self._ngrams_lock = asyncio.Lock()
 
     async def __call__(self, sentence: Sentence) -> Mapping[str, float]:
+        await self.prepare_ngrams()  # first, or embedding the examples takes the cores from it
         if (training := self._trained()).done():
             with suppress(NoEmbedder):
                 classifier, text = training.result(), _gist(sentence)
@@ -49,9 +51,15 @@ class Scores:
 
     async def prepare(self) -> None:
         """Train ahead of the first turn."""
-        await asyncio.to_thread(_of_ngrams)
+        await self.prepare_ngrams()
         with suppress(NoEmbedder):
             await asyncio.shield(self._trained())
+
+    async def prepare_ngrams(self) -> None:
+        """Train the classifier that needs no embedding model, once for all who wait for it."""
+        async with self._ngrams_lock:
+            if not _of_ngrams.cache_info().currsize:
+                await asyncio.to_thread(_of_ngrams)
 
     def close(self) -> None:
         """Stop the training, if it is in progress."""

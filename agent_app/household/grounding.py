@@ -36,6 +36,19 @@ def with_its_noun(sentence: Sentence, situation: Situation) -> Sentence | None:
     return None
 
 
+def timer_named_in(sentence: Sentence, situation: Situation) -> range:
+    """The positions of a timer's whole name; empty unless the sentence has exactly one."""
+    words = [piece.word for piece in sentence.pieces]
+    names = (plain_words(each.text) for each in situation.reminders if each.kind == "timer")
+    found = [
+        range(at, at + len(name))
+        for name in names
+        for at in range(len(words))
+        if _telling(name) and words[at : at + len(name)] == name
+    ]
+    return found[0] if len(found) == 1 else range(0)
+
+
 def named_in(pieces: Pieces, situation: Situation) -> Reminder | None:
     """The one timer or reminder whose text has the most of these words."""
     words = _telling([piece.word for piece in pieces])

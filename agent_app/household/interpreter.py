@@ -9,7 +9,13 @@ from agent_app.household import list_calls, list_phrases, question_calls, remind
 from agent_app.household.asides import Parted, partings, pointing_back
 from agent_app.household.follow_ups import fragment, reply_to
 from agent_app.household.frames import WEIGHTY, Frames, positions
-from agent_app.household.grounding import after_remark, with_its_day, with_its_noun, with_its_verb
+from agent_app.household.grounding import (
+    after_remark,
+    timer_named_in,
+    with_its_day,
+    with_its_noun,
+    with_its_verb,
+)
 from agent_app.household.reading import (
     CHANGES,
     DISCARDING,
@@ -36,6 +42,7 @@ Scorer = Callable[[Sentence], Awaitable[Mapping[str, float]]]
 NONE, MESSAGE = "none", "message"
 _SETTING = frozenset({"timer", "reminder", "alarm"})
 _REPEATABLE = frozenset({"cancel", "pause", "resume", "skip"})
+_ADJUSTING = frozenset({"pause", "resume", "lengthen", "shorten"})
 _REMEMBERING = frozenset({"remember", "forget", "amend_memory"})
 # What a clause that names items asks for, and what the next may then say of "them".
 _SAME_ITEMS = frozenset(
@@ -283,8 +290,19 @@ class Interpreter:
     def _read_as(
         self, name: str, sentence: Sentence, situation: Situation, score: float
     ) -> Clause | None:
-        frames = self.frames[name]
-        request = Request(sentence, situation, frames, frames.value_in(sentence))
+        value = self.frames[name].value_in(sentence)
+        clause = self._with_value(name, sentence, situation, score, value)
+        # Wherever a timer's name stands, it says which one is meant.
+        is_open = name in _ADJUSTING and (clause is None or clause.unread)
+        if is_open and (value := timer_named_in(sentence, situation)):
+            named = self._with_value(name, sentence, situation, score, value)
+            return named if named and _is_clear([named]) else clause
+        return clause
+
+    def _with_value(
+        self, name: str, sentence: Sentence, situation: Situation, score: float, value: range
+    ) -> Clause | None:
+        request = Request(sentence, situation, self.frames[name], value)
         if not (reading := _CALLS[name](request)) or _names_a_machine(request, reading):
             return None
         clause = Clause(name, request, reading, request.unread(reading), score)

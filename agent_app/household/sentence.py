@@ -316,6 +316,8 @@ def _amount_at(sentence: Sentence, at: int) -> _Found:
     pieces = sentence.pieces
     if _is_number(pieces[at].word):
         return at + 1, [replace(pieces[at], word=Mark.NUMBER)]
+    if is_a(spelt(pieces[at : at + 2]), "verb_like_a_unit"):
+        return None
     for end in range(min(len(pieces), at + _LONGEST_UNIT), at, -1):
         span = pieces[at:end]
         if not is_a(spelt(span), "no_units") and is_unit(sentence.said(span), sentence.language):

@@ -52,7 +52,7 @@ def bare(text: str) -> str:
 
 
 def _in_one_piece(found: Found) -> Request:
-    """Words between a leading time and "to …" may qualify it: "at 8 on school days to pack"."""
+    """Words between a leading time and "to …" may qualify it: "at 8 on gym days to pack"."""
     head, tail = _before_the_joint(found.rest)
     is_meant_as_time = head and (
         is_listed(head.split()[0], "qualifier") or any(each in head for each in found.unused)

@@ -208,6 +208,7 @@ add:
     | [Kresse] in der LIST ergänzen | [Feigen] zu unserer LIST dazu | gib [Linsen] zur LIST dazu
     | [Mais] mit auf die LIST nehmen | bei der LIST [Lauch] notieren | [Quark] auf die LIST tun
     | vermerke [Dill] auf der LIST | [Majoran] muss noch drauf
+    | setz [es] drauf | dann setze [die] mit drauf | dann schreib [ihn] drauf | pack [sie] drauf
 
 need:
   cue: >-

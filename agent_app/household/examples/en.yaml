@@ -505,7 +505,7 @@ find:
     | is there an entry for [glue] on the LIST | can you check my LIST for [basil]
     | on my LIST is there [mayonnaise] | will I find [tofu] on the LIST | do I have to [dust] according to my LIST
     | I can't remember if [soy sauce] is on my LIST | let me know whether [weeding] made it onto the LIST
-    | is [rye bread] listed on my LIST
+    | is [rye bread] listed on my LIST | is [salt] on the LIST | is [soap] on the LIST | are [eggs] on the LIST
     | do we need [yoghurt] | do we still need [onions] | are we out of [pepper]
 
 lists:

@@ -85,11 +85,13 @@ no_names: >-
   füge?, schreibe?
 unnamed: etwas, was, (einen |neuen )*eintrag
 referring: >-
-  es, das, dies, sie, die, beides, (das|die) alles?, alles davon, (die|diese) (sachen|dinge|zutaten)( dafür)?,
+  es, das, dies, sie, ihn, die, beides, (das|die) alles?, alles davon, (die|diese) (sachen|dinge|zutaten)( dafür)?,
   (alles )?was (ich|wir) (dafür )?brauchen?
 enumerating: brauchst, braucht, brauchen, benötigst, mitbringen, sind, mit, nimm
 
 no_units: sekunden?, minuten?, stunden?, tage?, wochen?, monate?, jahre?
+# The verb is spelt like GiB.
+verb_like_a_unit: gib (de[mnr]|mir|uns|ih[mr]|ihnen|mein\w*|noch)
 how_many: viele?, wieviele?
 
 agreeing: ja, jo, jep, klar, genau, gerne?, mach das, j

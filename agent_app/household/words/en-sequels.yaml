@@ -20,7 +20,7 @@ delaying: back, later, more, delay
 lengths: LENGTH, an? (day|week|fortnight), one (day|week)
 stopping: stop, end
 beyond: after
-including: too, as well, also
+including: too, as ?well, also
 exchanging: instead
 # With these, a reminder's words may mean a memory, an item or a program.
 ambiguous_dropping: forget, remove, kill

@@ -10,7 +10,7 @@ harmless: >-
   some, any, to, for, of, on, in, into, onto, at, up, with, as, is, be, am, are, can, could, would, will, may,
   might, able, possible, like, want, wanna, need, needs, love, wish, have, got, get, gotta, must, do, go, ahead,
   going, gonna, let, lets, help, mind, sure, make, set, setting, put, start, create, give, add, new, another,
-  also, too, well, and, so, then, now, right, away, currently, current, quick, quickly, real, really, actually,
+  also, too, well, aswell, and, so, then, now, right, away, currently, current, quick, quickly, real, really, actually,
   hey, hi, hello, good, morning, ok, okay, alright, oh, ah, yes, yeah, thanks, thank, cheers, sorry, great,
   appreciate, favou?r, again, already, still, yet, anymore, exactly, precisely, tell, know, say, show, check,
   see, item, items, entry, thing, things, something, little, re, gimme, pop, stick, idea, alexa, siri, assistant,
@@ -148,8 +148,8 @@ replacing:
   - (i meant?|make (it|that)|change (it|that) to) (?P<new>.+?)( instead)?
   - (replace|swap|change) (?P<old>.+?) (with|for|to) (?P<new>.+)
 continuing:
-  - (and also|and|also|plus) (?P<new>.+?)( (, )?(too|as well))?
-  - (?P<new>.+?) (, )?(too|as well)
+  - (and also|and|also|plus) (?P<new>.+?)( (, )?(too|as ?well))?
+  - (?P<new>.+?) (, )?(too|as ?well)
 
 ## Sentences
 # Typed without their apostrophe.
@@ -157,7 +157,7 @@ contractions: whats, whens, wheres, hows, thats, theres, todays, tomorrows, long
 # No value begins or ends with these.
 clitics: s
 fillers: >-
-  already, yet, still, anymore, too, added, removed, thanks, cheers
+  already, yet, still, anymore, too, aswell, added, removed, thanks, cheers
 # A question begins so.
 asking: >-
   ^(is|are|has)(?! (it|there) (possible|a way|any way|ok)| you), ^(do|have|am) (i|we), ^(when|where)(?! you)
@@ -242,7 +242,8 @@ stating_verbs: >-
   is, isnt, are, arent, was, wasnt, were, has, hasnt, have, havent, had, wont, cant, went,
   \w{3,}ed (it|them|us|me), been, hadnt, werent, doesnt, didnt, couldnt, wouldnt, spoke, forgot, took, gave,
   brought, came, ate, drank, rang, broke, fell, woke, slept, sent, paid, sold, knew, saw, takes, wants, likes,
-  loves, hates, goes, keeps, says, s (\w+ing|not|all|done|gone|ready|here|home|over|off|out|in)
+  loves, hates, goes, keeps, says, found (an?|some|one|another|more),
+  s (\w+ing|not|all|done|gone|ready|here|home|over|off|out|in)
 # These may also be part of an item: "a can of beans", "smoked ham".
 likely_verbs: >-
   s, re, did, done, will, can, got, gets, needs, looks, seems, came, comes, left, rang, ran, ate, lives,
@@ -270,7 +271,7 @@ wishing: (needs?|has|have) to go on, (should|must) go on, needs? (adding|buying)
 keeping: but (keep|leave)
 doubting: >-
   (dont|didnt|not) (want|mean|sure), changed my mind, later, first, afterwards, might, NUMBER, want, also, too$,
-  as well, actually, sorry, no$, only (the|my|our|those|these|this|that|on|for), ^only, only$,
+  as ?well, actually, sorry, no$, only (the|my|our|those|these|this|that|on|for), ^only, only$,
   other, others, \w+ time$, twice, half, double, rest,
   still (need\w*|want\w*), (is|are) needed
 pointing: (that|this) (reminder|timer|alarm)
@@ -375,7 +376,8 @@ in_the_basket: >-
 not_got: >-
   ((i|we) )?(didnt|couldnt|havent|never) (actually )?(get|got|buy|bought) (?P<items>.+?)( after all| in the end| yet)?
 not_needed: >-
-  (?P<items>.+?) can (go|come off), no need for (?P<items>.+?)( after all| any more| anymore)?
+  (?P<items>.+?) can (go|come off), take (?P<items>.+?) off( again)?,
+  no need for (?P<items>.+?)( after all| any more| anymore)?
 needed_too: >-
   (\w+ ){1,2}(finished|ate|drank|used)( up)?( all)?( the last of)? (?P<items>.+?)( again)?( so)? (we|i) need (some )?more
 new_amount: >-

@@ -132,7 +132,8 @@ def weekday_range(found: re.Match[str]) -> Said:
     return Said(weekdays=tuple(days), repeats=True)
 
 
-@part("workdays ")
+# "In 3 working days" is no series at 3 o'clock.
+@part(r"(?<! in \d )(?<! in \d\d )(?<!^ \d )(?<!^ \d\d )workdays ")
 def workdays(_: re.Match[str]) -> Said:
     return Said(weekdays=(0, 1, 2, 3, 4), repeats=True)
 

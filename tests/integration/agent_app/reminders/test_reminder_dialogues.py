@@ -35,6 +35,20 @@ DIALOGUES = {
         ("stop the timer", r"Cancelled: Timer “pasta” \(15 minutes\)\."),
         ("list my timers", r"No timer or reminder is set\."),
     ],
+    "a timer's name": [
+        ("set a lentil timer for 20 minutes", "Started: .*"),
+        ("pause the timer", "Paused: .*"),
+        ("right, lentil can continue now", "Resumed: Timer “lentil” .*"),
+        ("stell einen Timer für die Klöße auf 10 Minuten", "Gestartet: .*"),
+        ("gib den Klößen zwei Minuten mehr", r"Geändert: Timer „Klöße“ \(12 Minuten\).*"),
+    ],
+    "school days": [
+        ("wake me at 6:50 on school days", "Set: Alarm, Monday to Friday at 06:50, .*"),
+        ("weck mich an Schultagen um 7", "Gestellt: Wecker, montags bis freitags um 07:00, .*"),
+        ("remind me in 3 school days to ring Jo", "(?!Set).*"),
+        ("remind me in 10 working days to ring Jo", "(?!Set).*"),
+        ("erinnere mich in drei Werktagen an das Paket", "(?!Gestellt).*"),
+    ],
     "asking for the time": [
         ("remind me to restart lab-1 and *relax*", r"When should I remind you\? Nothing is set.*"),
         ("tomorrow", r"At what time\? Nothing is set yet\."),

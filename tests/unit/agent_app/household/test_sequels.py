@@ -2,10 +2,12 @@
 
 from dataclasses import replace
 from datetime import timedelta
+from unittest.mock import Mock
 
 import pytest
 
 from agent_app.household.reading import Before, Situation, call_of
+from agent_app.lists.words import SHOPPING, ListName
 from agent_app.reminders.reminder import Reminder, title
 from agent_app.reminders.request import split
 from tests.support.household_reader import NOW, reading_of
@@ -85,6 +87,14 @@ when's the one after the 13th => agenda 2027-01-27 #4
 and the one after that => agenda 2027-01-27 #4""",
     ),
     (
+        after("find_on_list", items="Senf"),
+        """\
+dann setz ihn drauf => add_to_list Senf
+dann setz ihn nicht drauf => ?
+then put it on => add_to_list Senf
+add 4 lemons aswell => add_to_list 4 lemons""",
+    ),
+    (
         after("agenda", day="monday"),
         """\
 und am tag danach => agenda 2027-01-12
@@ -147,3 +157,22 @@ def test_an_alarm_is_called_one() -> None:
 )
 def test_an_stays_only_where_a_case_depends_on_it(said: str, text: str) -> None:
     assert text == split(said, "um 19 Uhr", "de").text
+
+
+@pytest.mark.parametrize(
+    ("said", "expected"),
+    [
+        ("take the foil off, Jo found some in the cupboard", ["the foil"]),
+        ("nimm die Folie runter, Jo hat noch welche gefunden", ["die Folie"]),
+        ("take the foil off if Jo found some", []),
+        ("don't take the foil off", []),
+        ("take the lid off, Jo found some", []),
+    ],
+)
+def test_an_item_is_taken_off_beside_a_remark(said: str, expected: list[str]) -> None:
+    items = [Mock(text=text, is_done=False) for text in ("foil", "Folie")]
+    reading = reading_of(said, replace(HOME, lists={ListName(SHOPPING): items}))
+    calls = reading.calls if reading and not reading.question else ()
+    assert [("remove_from_list", each) for each in expected] == [
+        (call.tool, call.arguments.get("items")) for call in calls
+    ]

@@ -4,9 +4,11 @@ import re
 from collections.abc import Sequence
 
 from agent_app.conversation.decision import Candidate
+from agent_app.conversation.dialogue.choices import CANNOT
+from agent_app.conversation.dialogue.words import has
 from agent_app.conversation.house.doors import doors_among, is_harmless
 from agent_app.conversation.house.link import Link
-from agent_app.conversation.house.names import area_of
+from agent_app.conversation.house.names import area_of, is_order
 from agent_app.conversation.house.selection import HOUSE, Request, asks_to_undo_it, request_in
 from agent_app.conversation.household import has_word
 from agent_app.conversation.readers import read
@@ -16,7 +18,7 @@ from agent_app.errors import translated
 from agent_app.markdown_text import literal
 from agent_app.records import Origin
 from clients.home_assistant import HomeAssistant, Inventory, Recognition, Response
-from fleet.base.messages import LANGUAGES, join_and
+from fleet.base.messages import LANGUAGES, join_and, word_pattern
 from fleet.base.plain_text import one_line
 from standalone.base.errors import MusterError
 
@@ -41,7 +43,7 @@ async def answer_of_the_house(
     """None if the turn is not for the house, or the house declines it."""
     turn = sentence.turn
     if not link.is_connected():
-        return None
+        return await _how_to_connect(sentence, candidates)
     if await asks_to_undo_it(sentence):  # others would undo an older change
         turn.meta["intent"] = HOUSE
         return turn.translate("house-no-undo")
@@ -55,6 +57,19 @@ async def answer_of_the_house(
     if reply:
         turn.meta = {HOUSE: []} | turn.meta | {"intent": HOUSE}
     return reply and sentence.sources.gate.redact(reply)
+
+
+async def _how_to_connect(sentence: Sentence, candidates: Sequence[Candidate]) -> str | None:
+    """The answer to an order to switch a light, which no reader has taken."""
+    turn, text = sentence.turn, sentence.text
+    is_switching = has_word("lights", text) and has(word_pattern("house-endings"), text)
+    if not (is_switching and is_order(text)) or any(each.is_sure for each in candidates):
+        return None
+    request = await request_in(sentence, candidates, Inventory(devices={}))
+    if not (request and request.is_order):
+        return None
+    turn.meta["intent"] = CANNOT
+    return turn.translate("house-not-connected")
 
 
 async def _answer(link: Link, request: Request, turn: Turn) -> str | None:

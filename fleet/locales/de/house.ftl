@@ -3,6 +3,7 @@
 house-no-door = Das könnte eine Tür oder ein Tor öffnen. Darum geht es nur schriftlich, und nur für den Besitzer.
 house-no-automation = Ich weiß nicht, ob diese Automation eine Tür öffnet. Darum geht sie nur schriftlich, und nur für den Besitzer.
 house-not-understood = Das hat Home Assistant nicht verstanden. Nenne das Gerät oder seinen Raum, etwa „schalte das Licht in der Küche ein“.
+house-not-connected = Licht kann ich erst schalten, wenn Home Assistant verbunden ist. Der Besitzer kann es unter Einstellungen → Verbindungen verbinden.
 house-not-later = Geräte kann ich nur sofort schalten. Lege für später eine Automation in Home Assistant an.
 house-no-undo = Was Home Assistant getan hat, kann ich nicht zurücknehmen. Verlange das Gegenteil, etwa „schalte das Licht in der Küche ein“.
 house-unknown = Home Assistant hat nicht rechtzeitig geantwortet. Ich weiß darum nicht, ob es das getan hat.

@@ -3,6 +3,7 @@
 house-no-door = That could open a door or gate, so only the owner can ask for it, and only in writing.
 house-no-automation = I cannot tell whether that automation opens a door, so only the owner can start it, and only in writing.
 house-not-understood = Home Assistant did not understand that. Name the device or its room, as in “turn on the kitchen lights”.
+house-not-connected = I cannot switch lights until Home Assistant is connected. The owner can connect it under Settings → Connections.
 house-not-later = I can switch devices only at once. For later, make an automation in Home Assistant.
 house-no-undo = I cannot undo what Home Assistant has done. Ask for the opposite, as in “turn on the kitchen lights”.
 house-unknown = Home Assistant did not answer in time, so I do not know whether it has done that.

@@ -192,3 +192,10 @@ def test_the_shell_connects_shows_and_disconnects(family, monkeypatch) -> None:
     assert (1, True) == (down.exit_code, "does not answer" in down.output)
     assert "Disconnected" in run(["disconnect"]).output
     assert link.stored(settings) is None
+
+
+def test_without_a_connection_a_light_is_answered_with_how_to_connect(family) -> None:
+    for order in ("switch the porch light on", "mach die Lampe im Bad aus"):
+        assert "Home Assistant" in family.say(order)
+    for other in ("switch off lab-1", "remind me at 9 pm to turn the light off"):
+        assert "Home Assistant" not in family.say(other)

@@ -258,7 +258,8 @@ class Calls:
         turn.meta |= {"details": result.details} if result.details else {}
         turn.meta |= {"approval": data["approval"]} if "approval" in data else {}
         if (fix := data.get("fix")) and fix["tool"] in sources.gate.tools:
-            self._offer_call(self.sentence.call("fix", fix["tool"], **fix["arguments"]))
+            call = self.sentence.call("fix", fix["tool"], **fix["arguments"])
+            self._offer_call(call, data.get("fix_label", ""))
         return result.text
 
     async def _without_tool(
@@ -313,9 +314,9 @@ class Calls:
         turn.meta["choices"] = buttons(offer.choices)
         return menu(offer.choices, turn.language, "meaning-otherwise")
 
-    def _offer_call(self, call: Match) -> str:
+    def _offer_call(self, call: Match, label: str = "") -> str:
         tool = self.sentence.sources.gate.tool(call.tool or "")
-        return self.offer([Choice(tool.title(call.arguments, self.turn.language), call)])
+        return self.offer([Choice(label or tool.title(call.arguments, self.turn.language), call)])
 
     async def _needs_no_approval(self, match: Match) -> bool:
         """Whether the policy would let a call change something without asking."""

@@ -41,6 +41,8 @@ _AROUND_VALUE = _compiled(
 )
 _BY_THE_WAY = _compiled(rf",? ?{any_of('memory-words-by-the-way')}[,:]?")
 _NUMBER = re.compile(r"\b\d+\b")
+_SIZE = _compiled(any_of("memory-words-sizes"))
+_WEARS = _compiled(rf"{any_of('memory-words-he-wears')} (?P<size>\d+)")
 _LIMITING = _compiled(any_of("memory-words-limiting"))
 _MAY_FORGET = _compiled(
     rf"(?P<reason>.*?)[,;.! –—-]*(?:{any_of('memory-words-reasons', 'memory-words-please')},? )*"
@@ -172,7 +174,11 @@ def is_bare_answer(text: str) -> bool:
 
 
 def _amended(fact: str, said: str) -> str | None:
-    """After "Leo's size is 30", "he is 8" tells his age."""
+    """After "Leo's size is 30", "he is 8" tells his age, and "he's a 31" his size."""
+    bare = " ".join(_CHANGED.sub("", said.replace("’", "'")).replace(",", " ").split())
+    wears, numbers = _WEARS.fullmatch(bare.rstrip(" .!")), _NUMBER.findall(fact)
+    if wears and _SIZE.search(fact) and len(numbers) == 1 and numbers != [wears["size"]]:
+        return _NUMBER.sub(wears["size"], fact)
     is_of_the_owner = _HE_IS.search(said.replace("’", "'")) and re.search(r"\w['’]s ", fact)
     owner = re.match(r"(\w+)['’]s ", fact)
     is_his_age = owner and re.search(

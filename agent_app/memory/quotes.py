@@ -19,6 +19,7 @@ class Quote(NamedTuple):
     text: str
     shown: str
     is_remark: bool = False
+    is_reason: bool = False
 
 
 def of_fact(text: str, language: str) -> Quote:
@@ -28,7 +29,7 @@ def of_fact(text: str, language: str) -> Quote:
 def of_remark(remark: Remark, zone: tzinfo | None, language: str) -> Quote:
     day = _day(remark.at, zone, language)
     shown = translate("memory-remark", language, day=day, text=literal(remark.text))
-    return Quote(remark.text, shown, is_remark=True)
+    return Quote(remark.text, shown, is_remark=True, is_reason=remark.is_reason)
 
 
 def recalled(quotes: Sequence[Quote], language: str) -> str:

@@ -66,11 +66,12 @@ _BLANKING = (
 
 
 class Remark(NamedTuple):
-    """The statements of the message `id`."""
+    """The statements of the message `id`. It `is_reason` if they only explain a command."""
 
     id: int
     text: str
     at: datetime
+    is_reason: bool = False
 
 
 class LastTurn(NamedTuple):
@@ -169,7 +170,12 @@ def erase(
 
 def _remarks(rows: Iterable[sqlite3.Row]) -> list[Remark]:
     found = {
-        Remark(row["id"], " ".join(statements), datetime.fromisoformat(row["at"]))
+        Remark(
+            row["id"],
+            " ".join(statements),
+            datetime.fromisoformat(row["at"]),
+            bool(row["is_command"]),
+        )
         for row in rows
         if (statements := statements_in(row["text"], is_command=bool(row["is_command"])))
     }

@@ -87,7 +87,8 @@ languages:
     order: >-
       write|draft|make|give|tell|show|list|name|explain|describe|translate|summari[sz]e|suggest|recommend|help|imagine|pretend|suppose|say|sing|
       fix|correct|rewrite|compose|create|find|search|look|check|calculate|convert|count|add|put|set|remind|remember|forget|note|cancel|delete|
-      remove|clear|stop|start|restart|turn|switch|play|send|call|book|order|buy|read|open|close|install|update|run|undo|push|move|shift|tick|ask|let|lets|thanks?|if
+      remove|clear|stop|start|restart|turn|switch|play|send|call|book|order|buy|read|open|close|install|update|run|undo|push|move|shift|tick|ask|let|lets|thanks?|if|
+      take|cross|drop|skip|pause|resume
     third_person: he|she|his|her|him
     third_thing: it|its|they|their|them
     subject: <someone>
@@ -182,7 +183,7 @@ languages:
     order: >-
       (schreib|mach|gib|sag|erzaehl|zeig|nenn|erklaer|beschreib|uebersetz|fass|schlag|empfiehl|hilf|stell|denk|korrigier|such|pruef|rechne|setz|
       fueg|erinner|merk|vergiss|notier|loesch|entfern|stopp|start|schalt|spiel|schick|ruf|buch|bestell|kauf|lies|oeffne|installier|aktualisier|
-      schieb|verschieb|streich|frag|lass|weck|dank|angenommen|wenn|tu)e?
+      nimm|hak|pausier|schieb|verschieb|streich|frag|lass|weck|dank|angenommen|wenn|tu)e?
     third_thing: es
     subject: <someone>
     telling: <someone>|<our> \w+|<the> (THING|DETAIL)|\w+ (vertraegt|wohnt in)

@@ -43,6 +43,7 @@ Fact = Recalled | Remembered
 class _Told(NamedTuple):
     facts: Sequence[Fact] = ()
     remarks: Sequence[Remark] = ()
+    is_guess: bool = False
 
     @property
     def texts(self) -> list[str]:
@@ -121,11 +122,7 @@ def make_tools(memory: Memory, zone: Callable[[], tzinfo] = lambda: UTC) -> list
         """Forget the one remembered fact that the text or its number names."""
         _require_untainted(caller)
         meant = await _meant(memory, arguments["text"].strip(), caller)
-        await memory.forget_all([each.id for each in meant.facts], meant.remarks)
-        first, *others = meant.texts
-        key = "memory-forgotten-several" if others else "memory-forgotten"
-        text = translate(key, caller.language, text=_beginning(first), count=len(meant.texts))
-        return ToolResult(ok=True, text=text, data={"forgotten": len(meant.texts)})
+        return await _forget(memory, meant, caller.language)
 
     return [remember, amend_memory, recall, where, forget]
 
@@ -178,7 +175,7 @@ async def _meant(memory: Memory, wanted: str, caller: Caller) -> _Told:
 async def _of_the_last_turn(memory: Memory, caller: Caller) -> _Told:
     """The remark that was just made, or what the last answer quoted."""
     last = await memory.remarks.last_turn(caller)
-    facts, remarks = await _everything(memory, "", caller)
+    facts, remarks, _ = await _everything(memory, "", caller)
     if said := [each for each in remarks if each.id == last.message]:
         return _Told(remarks=said)
     return _Told(
@@ -200,7 +197,7 @@ async def _everything(memory: Memory, topic: str, caller: Caller) -> _Told:
 async def _named(memory: Memory, wanted: str, caller: Caller) -> _Told:
     """The fact and the remarks that have all words of a request.
 
-    Raises ToolFailed with the related facts, unless exactly one fits.
+    If none has, the only related fact is a guess. Raises ToolFailed if there are several.
     """
     near, question = await memory.search(wanted, limit=_LOOKED_AT), Question(wanted)
     exact = [m for m in near if fold(m.text).rstrip(".!") == fold(wanted).rstrip(".!")][:1]
@@ -211,8 +208,28 @@ async def _named(memory: Memory, wanted: str, caller: Caller) -> _Told:
     if not (facts or remarks) and (topic := without_reason(wanted)) != wanted:
         return await _named(memory, topic, caller)
     if is_unclear and (related := facts or await memory.about(wanted, limit=_RECALLED)):
+        if not related[1:]:
+            return _Told(related, is_guess=True)
         raise ToolFailed(translate("memory-which", caller.language, memories=lines(related)))
     return _Told(facts, remarks)
+
+
+async def _forget(memory: Memory, meant: _Told, language: str) -> ToolResult:
+    if meant.is_guess:
+        return _offer_to_forget(meant.facts[0], language)
+    await memory.forget_all([each.id for each in meant.facts], meant.remarks)
+    first, *others = meant.texts
+    key = "memory-forgotten-several" if others else "memory-forgotten"
+    text = translate(key, language, text=_beginning(first), count=len(meant.texts))
+    return ToolResult(ok=True, text=text, data={"forgotten": len(meant.texts)})
+
+
+def _offer_to_forget(fact: Fact, language: str) -> ToolResult:
+    """The question, with the call that a yes makes."""
+    label = translate("memory-forget-it", language)
+    fix = {"tool": "forget", "arguments": {"text": f"#{fact.id}"}}
+    question = translate("memory-this-one", language, text=literal(fact.text))
+    return ToolResult(ok=False, text=question, data={"fix": fix, "fix_label": label})
 
 
 def _beginning(text: str) -> str:

@@ -1,5 +1,6 @@
 """Answers a question about the household from what is stored, so that no model invents it."""
 
+import re
 from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import NamedTuple
@@ -226,4 +227,7 @@ def _sifted(asked: Asked, stored: Sequence[Quote]) -> tuple[list[Quote], list[Qu
         detail = Question(" ".join(words))
         answers = [each for each in answers if detail.touches(each.text) or not people]
         return answers, [each for each in about if detail.is_mentioned_in(each.text)]
+    # A name alone does not make the reason for an old command worth quoting.
+    others = Question(" ".join(w for w in re.findall(r"\w+", asked.text) if w not in asked.people))
+    about = [each for each in about if not each.is_reason or others.touches(each.text)]
     return answers, [each for each in about if people or question.is_mentioned_in(each.text)]

@@ -23,6 +23,8 @@ memory-not-forgotten = Ich habe nichts vergessen, weil ich nicht weiß, was du m
 memory-empty = Ich habe mir noch nichts gemerkt.
 memory-nothing-said = In Ordnung. Es gibt nichts zu vergessen. Mit „rückgängig“ nimmst du eine Änderung zurück.
 memory-forgotten-several = Ich habe { $count } Dinge vergessen. Mit „rückgängig“ bekommst du sie einen Tag lang zurück.
+memory-this-one = Soll ich „{ $text }“ vergessen? Sag ja oder nein.
+memory-forget-it = Ja, dies vergessen
 memory-which =
     Ich habe noch nichts vergessen. Sag „vergiss“ und die Nummer dessen, was du meinst:
     { $memories }
@@ -55,6 +57,8 @@ memory-words-what-is = was ist, wer ist, wann ist, wo ist, wie ist, wie heißt, 
 memory-words-after-subject = nochmal, eigentlich
 memory-words-answering = es ist, das ist, er heißt, sie heißt, sie lautet, er lautet
 memory-words-he-is = er ist, sie ist
+memory-words-he-wears = er hat, sie hat, er trägt, sie trägt, er hat eine, sie hat eine
+memory-words-sizes = größe, schuhgröße, kleidergröße
 memory-copula = ist
 memory-words-company = mit, bei
 memory-words-forget = vergiss, vergiss bitte

@@ -27,6 +27,8 @@ memory-not-forgotten = I have forgotten nothing, because I cannot tell what you 
 memory-empty = I remember nothing yet.
 memory-nothing-said = All right. There is nothing to forget. To take back a change, say “undo”.
 memory-forgotten-several = I have forgotten { $count } things. Say “undo” within a day to get them back.
+memory-this-one = Shall I forget “{ $text }”? Say yes or no.
+memory-forget-it = Yes, forget this
 memory-which =
     I have not forgotten anything yet. Say “forget” and the number of the one you mean:
     { $memories }
@@ -63,6 +65,8 @@ memory-words-what-is = what is, what's, whats, who is, who's, whos, when is, whe
 memory-words-after-subject = called, again
 memory-words-answering = it's, its, it is, that's, that is, he's called, she's called, his name is, her name is
 memory-words-he-is = he is, he's, she is, she's, hes, shes
+memory-words-he-wears = he is a, he's a, hes a, she is a, she's a, shes a, he is an, he's an, she is an, she's an
+memory-words-sizes = size
 memory-copula = is
 memory-words-company = with
 memory-words-forget = forget, forget about, erase

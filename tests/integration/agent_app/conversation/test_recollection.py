@@ -345,3 +345,50 @@ def test_what_was_told_in_free_words_is_found(
 def test_muster_itself_answers_what_is_no_talk(house: House, text: str, start: str) -> None:
     assert house.say(text).startswith(start)
     assert [] == house.expert.requests
+
+
+@pytest.mark.parametrize(
+    ("fact", "question", "change", "expected"),
+    [
+        ("Leo's shoe size is 30", "what is Leo's shoe size", "he's a 31 now", "31"),
+        ("Leo's shoe size is 30", "what is Leo's shoe size", "he's 11 now", "30"),
+        ("Leo's locker is 30", "what is Leo's locker", "he's a 31 now", "30"),
+        ("Leos Schuhgröße ist 30", "was ist Leos Schuhgröße", "er hat jetzt 31", "31"),
+    ],
+)
+def test_a_size_is_corrected_after_it_was_shown(
+    house: House, fact: str, question: str, change: str, expected: str
+) -> None:
+    house.say(f"remember that {fact}")
+    house.say(question, change)
+    assert [fact.replace("30", expected)] == house.facts
+
+
+@pytest.mark.parametrize(
+    ("fact", "wish", "no", "yes"),
+    [
+        ("the tent is in the loft", "forget the thing with the tent", "no", "yes"),
+        ("das Zelt liegt im Keller", "vergiss das mit dem Zelt wieder", "nein", "ja"),
+    ],
+)
+def test_the_only_related_fact_is_forgotten_after_a_yes(
+    house: House, fact: str, wish: str, no: str, yes: str
+) -> None:
+    house.say(f"remember that {fact}")
+    question = house.say(wish)
+    assert (True, False) == (fact in question, "#" in question)
+    house.say(wish, no)
+    assert [fact] == house.facts
+    house.say(wish, yes)
+    assert [] == house.facts
+    assert not any(fact in each for each in house.messages)
+
+
+@pytest.mark.parametrize("is_listed", [False, True])
+def test_a_name_alone_does_not_recall_a_command(house: House, is_listed: bool) -> None:
+    if is_listed:
+        house.say("put foil on the shopping list", "setz Folie auf die Einkaufsliste")
+    house.say("take the foil off, Jonas found some in the cupboard")
+    house.say("nimm die Folie runter, Jonas hat noch welche gefunden")
+    assert house.say("when is Jonas coming home?").startswith("I don't know")
+    assert house.say("wann kommt Jonas nach Hause?").startswith("Das weiß ich nicht")

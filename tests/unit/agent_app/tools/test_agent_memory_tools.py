@@ -37,10 +37,8 @@ def test_what_is_near_can_be_forgotten_by_its_number(tmp_path: Path) -> None:
             with pytest.raises(UnknownMemory):
                 await say("forget", "2")
             await say("remember", "lab-1 hums loudly")
-            with pytest.raises(ToolFailed, match=r"mean:\n#3 .* lab-1 hums loudly$"):
-                await say("forget", "lab-1")
-            with pytest.raises(ToolFailed, match=r"mean:\n#1 .* the fan is loud$"):
-                await say("forget", "the fan is broken")
+            assert "Shall I forget “lab-1 hums loudly”?" in await say("forget", "lab-1")
+            assert "Shall I forget “the fan is loud”?" in await say("forget", "the fan is broken")
             with pytest.raises(ToolFailed, match="nothing to forget"):
                 await say("forget", "the boiler man")
             assert "Forgotten: the fan is …" == await say("forget", "the fan")

@@ -221,7 +221,9 @@ def _complete(runner: Runner, plans: Sequence[Plan], log: Log) -> None:
     for each in plans:
         if not each.is_deleted:  # its next deployment does that
             with logged_as_step("check the certificate and images"):
-                applications.complete(settings, machine, each.after, log.info)
+                applications.complete(
+                    settings, machine, each.after, log.info, pull_if_removed=False
+                )
         log.info("The volume %s is in %s on %s.", each.after.name, each.after.path, machine.name)
 
 
@@ -246,6 +248,8 @@ def _pull_first(
         return {}
     if not runner.survey().is_prepared:
         play_again("compose.yaml", [runner.shell.machine])
+    if record.is_removed:  # its next deployment pulls them
+        return {}
     if backup and planned.only in {"", RELEASE}:
         release = release_in(_holding(settings, backup), backup)
     else:

@@ -42,7 +42,12 @@ def certify(
 
 
 def complete(
-    settings: Settings, machine: Machine, volume: Volume, log: Callable[..., None]
+    settings: Settings,
+    machine: Machine,
+    volume: Volume,
+    log: Callable[..., None],
+    *,
+    pull_if_removed: bool = True,
 ) -> None:
     """After a restore: renew the backup's certificate, and pull the images that it pins.
 
@@ -55,7 +60,8 @@ def complete(
             file = record.present.file.with_closed(release.closed)
             present = record.present.model_copy(update={"file": file})
             records.write(settings.home, record.model_copy(update={"present": present}))
-        runner.pull(record.present.application, runner.pins(volume.path))
+        if pull_if_removed or not record.is_removed:
+            runner.pull(record.present.application, runner.pins(volume.path))
 
 
 class _Release(BaseModel):

@@ -162,6 +162,17 @@ def test_a_dead_applications_data_returns_without_its_images(place, fake_jobs, t
     assert (tmp_path / "shop/release.json").exists()
 
 
+@pytest.mark.parametrize("verb", ["restore", "move"])
+def test_a_removed_applications_data_needs_no_images(place, shop, tmp_path, request, verb):
+    home = shop.settings.home
+    record = records.read(home, "shop")
+    assert record
+    request.addfinalizer(lambda: records.write(home, record))
+    records.write(home, record.model_copy(update={"is_removed": True}))
+    place(verb, GONE)
+    assert (tmp_path / "shop/release.json").exists()
+
+
 def test_a_move_ends_the_advice_to_delete_before_any_job_stops(place, shop, fake_jobs):
     file, seen = shop.settings.todo_file, []
     topic, text = "check-cluster+newer-copy:shop", "Delete that folder."

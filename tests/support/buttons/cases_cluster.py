@@ -40,6 +40,7 @@ def deploy(owner: Owner, name: str, kind: str, script: str) -> None:
     owner.visit("deploy/job")
     file = {"name": f"{name}.nomad", "mimeType": "text/plain", "buffer": text.encode()}
     page.locator("#job-file").set_input_files(file)
+    expect(page.get_by_label("Text of the job file")).to_have_value(text)
     press(page, "Show plan")
     button = page.locator("main").get_by_role("button", name="Deploy", exact=True)
     button.wait_for()

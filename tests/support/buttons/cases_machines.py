@@ -8,7 +8,7 @@ from playwright.sync_api import expect
 
 from tests.support.buttons.cases import case
 from tests.support.buttons.own_packages import offer_package
-from tests.support.buttons.owner import Owner
+from tests.support.buttons.owner import TRAY, Owner
 from tests.support.mission_control import needs_you, press, row
 from tests.support.waiting import wait_for
 
@@ -158,12 +158,12 @@ def commands_and_schedules(owner: Owner) -> None:
     owner.operate("ssh", view, command='touch "/srv/from the page"')
     owner.verify("ssh", lambda: owner.sh(name, "ls '/srv/from the page'"))
 
-    for file, when in ("cancelled", "in 90 seconds"), ("due", "in 91 seconds"):
-        owner.operate("ssh", view, ends=None, command=f"touch /srv/{file}", when=when)
-        if file == "cancelled":
-            owner.visit("activity/schedules")
-            with owner.pressing("cancel_schedule", ends=None):
-                press(row(page, "/srv/cancelled"), "Cancel")
+    with TRAY:  # no other case's approval may delay the cancellation
+        owner.operate("ssh", view, ends=None, command="touch /srv/cancelled", when="in 90 seconds")
+        owner.visit("activity/schedules")
+        with owner.pressing("cancel_schedule", ends=None):
+            press(row(page, "/srv/cancelled"), "Cancel")
+    owner.operate("ssh", view, ends=None, command="touch /srv/due", when="in 91 seconds")
     wait_for("the later schedule", lambda: owner.sh(name, "ls /srv/due"), 400)
     owner.verify("cancel_schedule", lambda: not owner.sh(name, "ls /srv/cancelled"))
 

@@ -20,11 +20,12 @@ from tests.support.waiting import wait_for
 if TYPE_CHECKING:
     from tests.support.bare_debian import Laptop
 
-CLICK_SECONDS, RUN_SECONDS = 120, 900
+# A click may have to wait until another case's card has its preview.
+CLICK_SECONDS, RUN_SECONDS = 300, 900
 _RUN = re.compile(r"/([\da-f-]{36})$")
 _ENDED = {"COMPLETED", "FAILED", "CRASHED", "CANCELLED"}
 # Every browser shows every open approval, and a card covers the buttons beneath it.
-_TRAY = threading.RLock()
+TRAY = threading.RLock()
 
 
 @dataclass
@@ -122,7 +123,7 @@ class Owner:
             return is_it and response.request.method != "GET"
 
         done = Done()
-        with _TRAY:
+        with TRAY:
             began = time.monotonic()
             with self.page.expect_response(is_sent) as sent:
                 yield done

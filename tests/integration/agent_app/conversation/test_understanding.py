@@ -105,6 +105,12 @@ REQUESTS = {
     # Only the owner's own hand decides where conversations are sent.
     **dict.fromkeys(("POST api/model-servers", "DELETE api/model-servers")),
     "POST api/model-servers/test": None,
+    # Addresses and tokens are secrets, which stay out of conversations.
+    **dict.fromkeys(("POST api/house", "DELETE api/house", "PUT api/keys")),
+    **dict.fromkeys(("POST api/calendars", "PUT api/calendars", "DELETE api/calendars")),
+    "POST api/calendars/refresh": None,
+    # The drawer has a reader of its own; see test_drawer.py.
+    **dict.fromkeys(("POST api/drawer", "DELETE api/drawer")),
     "POST api/enrolment-lines": "add_machine",
     # These change nothing.
     **dict.fromkeys(f"POST api/job-files/{path}" for path in ("text", "variables", "plan")),

@@ -187,7 +187,7 @@ def test_it_is_backed_up_from_its_page_and_nothing_is_cut_off_on_a_phone(
             assert [] == page.evaluate(CUT_OFF), view
         expect(page.locator("main")).to_contain_text("muster job open wiki")
         page.locator("#navigation").get_by_role("button", name=texts["nav.more"]).click()
-        expect(page.locator("#navigation a:visible")).to_have_count(12)
+        expect(page.locator("#navigation a:visible")).to_have_count(13)
         assert [] == page.evaluate(CUT_OFF) + serious_violations(page)
         take_screenshot(page, f"views/phone-navigation-{language}")
     press(page, texts["action.backup-volume"])

@@ -80,6 +80,8 @@ def test_each_state_has_its_buttons_and_tabs(page: Page, member: Member) -> None
         expect(page.locator(BUTTONS)).to_have_text(listed(buttons))
         expect(page.locator("main .loading")).to_have_count(0)
         at_both_sizes(page, f"state-{health}")
+        if health == "running":
+            assert "wiki" == sent_by(page, "backup_volume_as_is", "Back up")["volume"]
         if health == "machine_off":
             assert [] == serious_violations(page)
             assert {"machine": "attic-3"} == sent_by(page, "replace_machine", "Replace machine")

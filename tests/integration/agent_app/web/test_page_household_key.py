@@ -46,6 +46,8 @@ def test_an_invited_person_has_a_page_of_their_own(open_page, site: Site) -> Non
         page.keyboard.press("Enter")
         expect(guest.locator("#ringing")).to_contain_text("Message from the owner: “dinner is")
         phone.receives("dinner is ready")
+    press(row(page, "mira"), "Disconnect phone")
+    expect(row(page, "mira")).to_contain_text("only on the page")
     expect(page.locator("#ringing")).to_have_count(0)
     take_screenshot(guest, "views/person")
     guest.set_viewport_size({"width": 390, "height": 844})

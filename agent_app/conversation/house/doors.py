@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterable
 
 from agent_app.conversation.household import has_word
-from clients.home_assistant import Inventory, Recognition
+from clients.home_assistant import Device, Inventory, Recognition
 
 _HARMLESS = frozenset(
     {"light", "climate", "fan", "humidifier", "water_heater", "media_player", "vacuum"}
@@ -36,8 +36,15 @@ def _may_open(entity: str, inventory: Inventory, groups: frozenset[str]) -> bool
         return True
     if device.members:
         return any(_may_open(each, inventory, groups | {entity}) for each in device.members)
-    if device.domain in _SWITCHES:  # many a gate is a relay, of which only the name tells
-        names = " ".join([entity.replace("_", " "), *device.names])
-        is_door = has_word("doors", names) or has_word("locks", names)
-        return is_door and not has_word("lights", names)
+    if device.domain in _SWITCHES:
+        return not _is_harmless_switch(device)
     return not (device.domain == "cover" and device.kind in _SHADES)
+
+
+def _is_harmless_switch(switch: Device) -> bool:
+    """Many a gate is a relay called "Switch 2", so its name or class must tell what it switches."""
+    names = " ".join([switch.id.replace("_", " "), *switch.names])
+    if has_word("lights", names):
+        return True
+    is_appliance = switch.kind == "outlet" or has_word("devices", names) or has_word("plugs", names)
+    return is_appliance and not (has_word("doors", names) or has_word("locks", names))

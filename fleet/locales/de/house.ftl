@@ -38,6 +38,7 @@ house-disconnect = Home Assistant trennen
 talk-words-lights = *licht, *lampe, *leuchte, *beleuchtung, helligkeit, heller, dunkler
 talk-words-doors = *tür, tor, garagentor, hoftor, gartentor, einfahrtstor, schiebetor, rolltor, *pforte, garage
 talk-words-locks = schloss, türschloss, *öffner, türsummer, schranke, einfahrt, eingang, *sprechanlage
+talk-words-plugs = *steckdose, *stecker, *lüfter, wasserkocher, kaffeemaschine, *pumpe
 talk-words-devices = *heizung, heizkörper, thermostat, klimaanlage, luftfeuchtigkeit, *ventilator, rollo, rollos, rollladen, rollläden, rolladen, jalousie, vorhang, vorhänge, markise, fernseher, musik, radio, *sauger, wetter, szene
 talk-words-climate = temperatur, grad, warm, kalt, wärmer, kälter, kühler
 house-names = das wetter, ist es draußen

@@ -38,6 +38,7 @@ house-disconnect = Disconnect Home Assistant
 talk-words-lights = light, lighting, *lamp, brightness, brighter, darker, dimmer
 talk-words-doors = door, backdoor, frontdoor, gate, garage
 talk-words-locks = lock, unlock, latch, strike, buzzer, opener, barrier, entrance, intercom
+talk-words-plugs = plug, socket, outlet, fan, kettle, coffee, pump
 talk-words-devices = heating, heater, thermostat, radiator, air conditioning, aircon, boiler, humidity, blind, curtain, shutter, shade, awning, tv, television, music, radio, vacuum, weather, scene
 talk-words-climate = temperature, degree, warm, cold, cooler, heat, fan
 house-names = the weather

@@ -14,7 +14,7 @@ HARMLESS = (
     Device(id="cover.study", kind="shutter"),
     Device(id="switch.a", names=("Outdoor plug",)),
     Device(id="switch.b", names=("Garage light",)),
-    Device(id="switch.c", names=("NAS",)),
+    Device(id="switch.c", names=("NAS",), kind="outlet"),
     Device(id="scene.evening", members=("light.porch", "cover.study")),
 )
 OPENING = (
@@ -26,6 +26,8 @@ OPENING = (
     Device(id="switch.d", names=("Garagentor",)),
     Device(id="switch.e", names=("Türöffner",)),
     Device(id="switch.gate_relay"),
+    Device(id="switch.relay_2", names=("Switch 2",)),
+    Device(id="switch.g", names=("Gate",), kind="outlet"),
     Device(id="button.f"),
     Device(id="script.coming_home"),
     Device(id="scene.of_another_hub"),

@@ -144,9 +144,10 @@ def test_a_timer_rings_where_it_was_set_until_it_is_stopped(home: Home) -> None:
 
 
 def test_the_fleet_is_asked_about_and_a_follow_up_needs_no_wake_word(home: Home) -> None:
-    cook = home.person("kitchen")
+    cook, follow_up = home.person("kitchen"), "What time is it?"
+    speech.synthesize(follow_up, cook.voice)  # ahead, because the room waits only a few seconds
     show("fleet", cook.asks(COUNT, TWO))
-    show("follow-up", cook.hears(r"\bit('s| is) \d", cook.says("What time is it?")))
+    show("follow-up", cook.hears(r"\bit('s| is) \d", cook.says(follow_up)))
     cook.lets_the_conversation_end()
 
 

@@ -37,7 +37,7 @@ class Case(BaseModel, frozen=True, extra="forbid"):
     answers: Timeline
     # The events whose command fails under plain Compose.
     fails: tuple[Event, ...] = ()
-    # Muster's values, by the heading in compose-differences.md that explains them. null ends one.
+    # Muster's values, by the heading in compose.md that explains them. null ends one.
     differences: Mapping[str, Mapping[str, Timeline]] = {}
 
     def problems(self, event: Event, plain: Observation, muster: Observation) -> list[str]:

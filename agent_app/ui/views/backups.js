@@ -177,7 +177,7 @@ function Volumes({ state }) {
     table({
       rows: state.volumes,
       rowKey: row => row.id,
-      empty: [t("backups.no-volumes"), " ", link(["manual", "job-environment"], t("nav.manual"))],
+      empty: [t("backups.no-volumes"), " ", link(["manual", "jobs"], t("nav.manual"))],
       columns: [
         {
           title: t("name"),

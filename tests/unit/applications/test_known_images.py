@@ -34,7 +34,7 @@ def test_an_entry_is_complete_and_found_under_any_registry(entry):
 
 
 def test_the_manual_has_each_entry():
-    page = (PRODUCT / "docs/reference/known-images.md").read_text()
+    page = (PRODUCT / "docs/reference/compose.md").read_text()
     words = (x for e in known_images.entries() for x in (e.name, *e.environment, *e.no_backup))
     assert [] == [each for each in words if each not in page]
 

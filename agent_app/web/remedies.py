@@ -161,7 +161,7 @@ def _buttons(
         "volume_unmounted": [as_is, back_up],
         "volume_shrunk volume_incomplete": [as_is],
         "volume_backup_damaged": [
-            view("manual", "manual", "volume-backups", section="damage"),
+            view("manual", "manual", "backup", section="damage-in-a-volumes-backup"),
             check,
         ],
         "notification_failing heartbeat_failing watcher_failing": [

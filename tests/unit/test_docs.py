@@ -58,6 +58,15 @@ def test_code_and_messages_name_pages_that_exist() -> None:
         assert not anchor or f"{Path(path).stem}#{anchor}" in addresses()
 
 
+def test_buttons_open_pages_and_sections_that_exist() -> None:
+    pattern = r'(\[|view\("manual", )"manual", "[a-z-]+"(, section="[a-z0-9-]+")?'
+    found = subprocess.check_output(["git", "grep", "-hoE", pattern, "agent_app"], cwd=PRODUCT)
+    links = re.findall(r'"([a-z-]+)"(?:, section="(.+)")?$', found.decode(), re.MULTILINE)
+    opened = {f"{page}#{section}" if section else page for page, section in links}
+    assert len(opened) > 4
+    assert set() == opened - addresses()
+
+
 def test_the_search_is_measured_on_sections_that_exist() -> None:
     questions = yaml.safe_load((PRODUCT / "tests/data/manual-questions.yaml").read_text("utf-8"))
     assert set() == {each for labels in questions.values() for each in labels} - addresses()

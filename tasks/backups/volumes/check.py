@@ -47,9 +47,7 @@ def check_volumes(settings: Settings, step: work.Steps = work.quietly) -> Verifi
             volume_status.update(settings, volume_id, damage=error.detail)
             failures.append(f"The volume {name} failed its check. {error.detail}")
     if failures:
-        raise BackupFailed(
-            " ".join(failures), remedy="See docs/guides/volume-backups.md, 'Damage'."
-        )
+        raise BackupFailed(" ".join(failures), remedy="See docs/guides/backup.md, 'Damage'.")
     with step("read older backups"):
         checks = status.read(settings.home).checks
         others = repository.check_share(checks)

@@ -284,6 +284,14 @@ FILES = (
         remedy="delete",
     ),
     StoredFile(
+        "takeover.json",
+        Kind.FACT,
+        model("fleet.cluster.standby:Takeover"),
+        "the standby's last takeover",
+        is_deletable=True,
+        remedy="delete",
+    ),
+    StoredFile(
         "stick.version", Kind.FACT, LINE, "the boot assets of the newest stick", remedy="stick"
     ),
     StoredFile(
@@ -335,6 +343,7 @@ FILES = (
         text("fingerprints", r"([0-9A-F]{40}([0-9A-F]{24})?\s*)+"),
         "the signing keys of HashiCorp that you approved",
     ),
+    _choice("standby.json", model("fleet.cluster.standby:Choice"), "the standby control node"),
     _choice("cluster/servers", text("number", "[0-9]+"), "how many servers you want"),
     _choice(
         "cluster/model-choices.json",

@@ -26,6 +26,8 @@ class HealthSettings(BaseModel, defer_build=True):
     )
     notify_language: Annotated[str | None, Editable("notifications", "choice", LANGUAGES)] = None
     notify_from_member: Annotated[bool, Editable("notifications", "flag")] = True
+    # Noticing that the router is gone can take a minute, and must fit in well before a takeover.
+    takeover_after: float = Field(default=300.0, ge=90, le=86_400)
     heartbeat_url: Annotated[SecretStr | None, Editable("notifications", "url")] = None
     time_zone: Annotated[str | None, Editable("general", "zone")] = None
     sleep_idle_minutes: Annotated[float | None, Editable("general")] = Field(

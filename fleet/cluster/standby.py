@@ -1,0 +1,92 @@
+"""The standby control node as the active Muster knows it: the choice, its copy, a takeover."""
+
+from collections.abc import Sequence
+from datetime import datetime
+from pathlib import Path
+from typing import Literal
+
+from fleet.base.frozen import Frozen
+from fleet.cluster import servers
+from fleet.home.settings import Settings
+from fleet.home.state.reading import read_json, read_or_warn
+from fleet.machines.cluster_label import LABEL
+from fleet.machines.records import Machine
+from standalone.base.atomic_files import atomic_write
+
+FLOW = "keep-standby"
+CHOICE, TAKEOVER = Path("standby.json"), Path("takeover.json")
+Lag = Literal["", "unreachable", "other_version", "incomplete"]
+"""Why a standby is not fresh: no connection, not this Muster's code or settings, no whole copy."""
+
+
+class Choice(Frozen):
+    """`machine` is a machine's id."""
+
+    machine: str
+
+
+class Freshness(Frozen):
+    """The state of the standby's copy. It has been in this `lag` `since` then.
+
+    `rest_at` is the time of the part that follows each backup. `is_armed`: it would take over by
+    itself. `detail` is in English, and may quote the machine.
+    """
+
+    machine: str
+    since: datetime
+    lag: Lag = ""
+    detail: str = ""
+    rest_at: datetime | None = None
+    is_armed: bool = False
+
+
+class Takeover(Frozen):
+    """How this computer took over from the machine named `former`.
+
+    Reminders, lists, memories, keys and rooms are those of `recent_at`; runs, readings and the
+    audit log are those of `rest_at`.
+    """
+
+    former: str
+    at: datetime
+    recent_at: datetime
+    rest_at: datetime
+    is_by_hand: bool
+
+
+def chosen(settings: Settings, fleet: Sequence[Machine]) -> Machine | None:
+    """The standby, unless there is none or it is retired. Raises DamagedFile."""
+    choice = read_json(settings.home, settings.home / CHOICE, Choice)
+    able = (each for each in fleet if each.can_be_managed)
+    return next((each for each in able if choice and each.id == choice.machine), None)
+
+
+def choose(settings: Settings, machine: Machine | None) -> None:
+    if machine is None:
+        (settings.home / CHOICE).unlink(missing_ok=True)
+    else:
+        atomic_write(settings.home / CHOICE, Choice(machine=machine.id).model_dump_json())
+
+
+def is_automatic(standby: Machine, own: Machine | None, fleet: Sequence[Machine]) -> bool:
+    """Whether a majority of servers can outlive the control node, and confirm its death. Pure."""
+    are_members = own is not None and LABEL in own.labels and LABEL in standby.labels
+    return are_members and servers.failure_tolerance(sum(map(servers.is_server, fleet))) > 0
+
+
+def freshness(settings: Settings) -> Freshness | None:
+    """None before the first contact. Check its `machine`: it may be about an earlier standby."""
+    return Freshness.from_file(_freshness_path(settings))
+
+
+def publish(settings: Settings, state: Freshness) -> None:
+    _freshness_path(settings).parent.mkdir(0o700, exist_ok=True)
+    atomic_write(_freshness_path(settings), state.model_dump_json())
+
+
+def last_takeover(settings: Settings) -> Takeover | None:
+    return read_or_warn(settings.home, settings.home / TAKEOVER, Takeover)
+
+
+def _freshness_path(settings: Settings) -> Path:
+    return settings.home / "run" / "standby.json"

@@ -14,18 +14,18 @@ WANTS_UPDATE = bool(os.environ.get("MUSTER_TEST_UPDATE"))
 HEAD = f"""\
 # Operations and facts
 
-Generated from the catalogue. To update it: `{UPDATE}`.
+Generated from the catalogue by `{UPDATE}`.
 
-Each has a [command](cli.md), a tool for models and [MCP clients](agent-api.md), and sentences for
-chat and voice. Parameters have the tool's names."""
+Each has a command, a tool for models, [MCP clients](agent-api.md) and your policy, and sentences
+for chat and voice. [The command line](cli.md) says what each one does, and `GET /api/tools`
+describes the parameters. Optional ones are in brackets."""
 SECTIONS = {
     "Operations on machines": "These also take `machine`, `exclude` and `when`, and have a form on "
-    "the page. [Operations](../guides/operations.md) explains selections, previews and schedules.",
+    "the page.",
     "Operations on the cluster": "These also take `when`.",
-    "Facts": "These change nothing, and also take `machine` and `exclude`. [Facts](facts.md) has "
-    "their limits.",
+    "Facts": "These change nothing, and also take `machine` and `exclude`.",
 }
-COLUMNS = "| command | what it does | tool | say | parameters |\n|---|---|---|---|---|"
+COLUMNS = "| command | tool | say |\n|---|---|---|"
 
 
 def section_of(entry: Entry) -> str:
@@ -34,24 +34,16 @@ def section_of(entry: Entry) -> str:
     return "Operations on the cluster" if entry.on_cluster else "Operations on machines"
 
 
-def described(parameter: Parameter) -> str:
-    text = f"`{parameter.tool_name}`{'' if parameter.is_required else ' (optional)'}: "
-    text += parameter.arg.help
-    if parameter.choices:
-        text += f" One of {', '.join(f'`{each}`' for each in parameter.choices if each)}."
-    if not parameter.is_required and parameter.default:
-        text += f" Default: `{parameter.default}`."
-    return text
+def named(parameter: Parameter) -> str:
+    return parameter.tool_name if parameter.is_required else f"[{parameter.tool_name}]"
 
 
 def row(entry: Entry) -> str:
-    wording = MATCHER.wording_of(entry, "en")
+    parameters = ", ".join(named(each) for each in entry.parameters if not each.arg.internal)
     cells = (
         f"`muster {command_of(entry)}`",
-        entry.summary,
-        f"`{entry.tool}`",
-        f"“{wording.examples[0]}”",
-        " ".join(described(each) for each in entry.parameters if not each.arg.internal) or "–",
+        f"`{entry.tool}({parameters})`",
+        f"“{MATCHER.wording_of(entry, 'en').examples[0]}”",
     )
     return "| " + " | ".join(cell.replace("|", "\\|") for cell in cells) + " |"
 

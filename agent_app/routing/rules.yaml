@@ -3,7 +3,7 @@
 # case; `examples` are sentences for questions that no rule fits: the nearer its nearest three are
 # to a question, the likelier that is of the domain. Give each domain examples in each language that
 # is spoken, else a question is nearest to whatever speaks its language. Put the narrower domain
-# first. docs/reference/model-servers.md says how domains get experts.
+# first. docs/reference/models.md says how domains get experts.
 
 rules:
   - domain: coder

@@ -34,7 +34,7 @@ Welches Sprachmodell passt zu meinem PC?: [models#which-model-for-which-pc]
 # Plainer questions, model-written and model-labelled with the pages in sight.
 how do I update muster: [update]
 how do I make a backup: [backup]
-can I use ollama: [strong-model, experts]
+can I use ollama: [experts]
 how do I add a new PC: [first-pc, first-machine]
 how do I open the page on my phone: [https]
 how do I create a cluster: [cluster, cli#muster-cluster-create]

@@ -14,7 +14,7 @@ from tests.support import speech
 from tests.support.fake_house import espeak
 
 # Many begin like the wake word, or share its sounds. "Okay, no, but" is left out as a known limit
-# (docs/guides/rooms.md): in both of eSpeak's voices, the model takes it for the wake word.
+# (docs/guides/voice.md): in both of eSpeak's voices, the model takes it for the wake word.
 _TABLE_TALK = """
 Okay, who left the milk on the table again? Okay, now pass me the butter, please.
 Our neighbour has bought a new bamboo fence. Okay, then we could take the bus instead.

@@ -10,6 +10,7 @@ from typing import Annotated
 import typer
 
 from cli.commands.control_node_move import move
+from cli.commands.control_node_standby import standby
 from cli.options import AcceptUnsigned, AsJson, Yes
 from runtime.terminal.render import print_json
 from standalone.base.errors import InvalidRequest, SetupFailed
@@ -124,6 +125,7 @@ def install(
 
 
 app.command("move")(move)
+app.command("standby")(standby)
 
 
 def _restore(kit: Path) -> int:

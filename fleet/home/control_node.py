@@ -36,6 +36,16 @@ def has_installer() -> bool:
     return bool(addresses()) and os.path.isdir(SITE)
 
 
+def has_console(units: Path = _UNITS) -> bool:
+    """Whether this control node's screen gives sign-in links."""
+    return (units / "muster-console.service").exists()
+
+
+def has_own_network(units: Path = _UNITS) -> bool:
+    """Whether this control node is the gateway of its PCs."""
+    return (units / "muster-gateway.service").exists()
+
+
 def folders(settings: Settings) -> dict[str, str]:
     """The folders that a control node's agent needs, by short name."""
     return {

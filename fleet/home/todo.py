@@ -40,7 +40,7 @@ _JOB_CHANGES = frozenset(
 # Each run of these flows does the whole job, whichever machines that involves.
 _FLEET_WIDE = frozenset(
     {"bootstrap-agent", "build-llama-cpp", "build-netboot-assets", "place-experts", "setup-backup"}
-    | {"follow-addresses", "move-control-node"}
+    | {"follow-addresses", "move-control-node", "keep-standby", "remove-standby"}
 )
 _FINDING = 0
 _AS_IT_IS = "surrogateescape"

@@ -3,6 +3,8 @@
 import re
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
+from functools import partial
+from typing import Literal
 
 from catalogue.machines.network import parse_ports
 from catalogue.operation import Cluster, refusal
@@ -22,6 +24,7 @@ from standalone.base.product import PRODUCT
 from standalone.base.remote_text import sanitize
 from standalone.updater.source import source_of, upstream_of
 
+Purpose = Literal["move", "standby"]
 _HTTP, _HTTPS = 80, 443
 _PORTS = (_HTTP, _HTTPS, 4200, 8000, 8100)
 # Estimates. A PC with 2 GB reports a little less.
@@ -37,6 +40,7 @@ ss -Htulnp
 ls /etc/nginx/sites-enabled/* >/dev/null 2>&1 || [ ! -d /run/muster-compose ] || echo redirect=yes
 [ ! -e /etc/muster/standby ] || echo standby=yes
 [ ! -e /etc/systemd/system/muster.target ] || echo muster=yes
+[ ! -e /etc/muster/superseded ] && [ ! -e /etc/muster/fenced ] || echo former=yes
 [ -d /var/lib/muster-move ] || for each in /etc/muster/site /usr/local/src/muster /opt/muster; do
     [ ! -e $each ] || echo "used=$each"
 done
@@ -48,16 +52,28 @@ def check_move(settings: Settings, machine: Machine, fleet: Sequence[Machine] = 
     name = machine.name
     if control_node.addresses():
         raise refusal("move-from-control-node")
-    if machine.state is not MachineState.READY or not machine.address:
-        raise refusal("move-not-ready", machine=name)
+    require_ready(machine)
     if machine.address in own_addresses():
         raise refusal("move-to-itself", machine=name)
     if not is_real([machine.address], settings.lab_subnet):
         raise refusal("move-to-laboratory", machine=name)
     if settings.playbook.parent not in {settings.site, PRODUCT}:
         raise refusal("move-playbook-outside", playbook=str(settings.playbook))
+    check_host(settings, machine, fleet)
+
+
+def require_ready(machine: Machine) -> None:
+    if machine.state is not MachineState.READY or not machine.address:
+        raise refusal("move-not-ready", machine=machine.name)
+
+
+def check_host(
+    settings: Settings, machine: Machine, fleet: Sequence[Machine], purpose: Purpose = "move"
+) -> None:
+    """Ask the machine whether it can be a control node. Raises InvalidRequest, or an SSH error."""
     output = Shell(settings, machine).output(["sh", "-c", _LOOK])
-    check_facts(settings, name, output, lambda: _jobs_by_port(Cluster(settings, [*fleet]), name))
+    jobs = partial(_jobs_by_port, Cluster(settings, [*fleet]), machine.name)
+    check_facts(settings, machine.name, output, jobs, purpose)
 
 
 def _jobs_by_port(cluster: Cluster, name: str) -> dict[int, str]:
@@ -74,7 +90,11 @@ def _jobs_by_port(cluster: Cluster, name: str) -> dict[int, str]:
 
 
 def check_facts(
-    settings: Settings, name: str, output: str, jobs: Callable[[], Mapping[int, str]] = dict
+    settings: Settings,
+    name: str,
+    output: str,
+    jobs: Callable[[], Mapping[int, str]] = dict,
+    purpose: Purpose = "move",
 ) -> None:
     """Raise InvalidRequest if the machine that printed this cannot be a control node."""
     facts = dict(re.findall(r"(?m)^(\w+)= *(.*?) *$", output))
@@ -92,8 +112,10 @@ def check_facts(
         raise refuse("move-hostname", facts.get("hostname", "?"))
     if "standby" in facts:  # an earlier attempt has taken the room and the ports
         return
+    if "former" in facts and purpose == "standby":  # its Muster has stepped down
+        return
     if "muster" in facts or "used" in facts:
-        raise refuse("move-has-muster", facts.get("used", "muster.target"))
+        raise refuse(f"{purpose}-has-muster", facts.get("used", "muster.target"))
     if gigabytes("memory") < _MEMORY_GB:
         raise refuse("move-memory", f"{gigabytes('memory'):.1f}")
     if gigabytes("free") < _DISK_GB:

@@ -69,6 +69,8 @@ run-subject =
         [restore-volume] Die Wiederherstellung eines Volumes
         [restore-cluster] Die Wiederherstellung des Clusters
         [move-control-node] Die Vorbereitung von Musters Umzug
+        [keep-standby] Das Aktualisieren des Ersatzrechners
+        [remove-standby] Das Entfernen des Ersatzrechners
         [replace-machine] Das Ersetzen eines Rechners
         [move-volume] Der Umzug eines Volumes
         [build-netboot-assets] Das Laden der Startdateien

@@ -69,6 +69,8 @@ run-subject =
         [restore-volume] Restoring a volume
         [restore-cluster] Restoring the cluster
         [move-control-node] Preparing Muster's move
+        [keep-standby] Updating the standby
+        [remove-standby] Removing the standby
         [replace-machine] Replacing a machine
         [move-volume] Moving a volume
         [build-netboot-assets] Fetching the network boot files

@@ -1,0 +1,63 @@
+operation-keep-standby = Make { $machine } the standby
+operation-remove-standby = Remove the standby
+
+## The plan
+
+standby-holds-keys = { $machine } then holds every key, like { $host }: whoever has root there, or takes its disk, controls all your machines and can read your backups.
+standby-installs = It gets Muster, the speech models, the small language model and the recovery kit. Muster's services stay stopped there.
+standby-follows = Reminders, lists, memories, keys and rooms reach it within seconds, and the rest with each backup. It follows updates and rollbacks.
+standby-has-screen = Its screen shows that it is the standby. After a takeover it gives sign-in links to anyone at its keyboard, as { $host } does now.
+standby-automatic = If { $host } is silent for { $patience }, { $machine } takes over by itself, unless the downtime is planned. Muster's .local address, certificates and sign-ins stay valid.
+standby-by-hand = If { $host } dies, { $machine } does not take over by itself: that needs a cluster with three servers, and both as members. Switch { $host } off, then run on { $machine }: sudo muster take-over
+standby-replaces = { $former } stops being the standby. Its copy and the keys there are deleted.
+standby-left = What cannot follow in a takeover:
+standby-item = - { $text }
+standby-left-domain = The DNS record of { $domain } keeps pointing to { $host } until you change it.
+standby-left-network = Muster's own network: { $host } is its gateway and DHCP server, so its PCs lose the Internet at once and their addresses later.
+standby-left-rooms = { $count ->
+        [one] The room { $names } is on { $host }, and stays
+       *[other] The rooms { $names } are on { $host }, and stay
+    } silent.
+standby-left-backups = The backups in { $names } are on { $host }, and out of reach.
+standby-left-applications = The applications on { $host } ({ $names }) are down until you approve “muster machine replace { $host }”.
+standby-left-pool = The pooled model needs { $host }. It stops, and a smaller model answers.
+standby-left-bookmarks = Bookmarks with the IP address of { $host }. Use Muster's .local name.
+standby-removes = Muster's copy and all keys on { $machine } are deleted; it stays a machine of the fleet. If the control node then dies, you need a spare PC, a backup and the recovery kit.
+
+## Refusals
+
+standby-needs-control-node = Only a control node can have a standby, and this Muster runs under “muster up”.
+standby-needs-control-node-remedy = First move it to a PC that is always on: muster control-node move { $machine }
+standby-is-control-node = { $machine } is the control node itself.
+standby-is-control-node-remedy = Choose another machine.
+standby-runs-root = The standby holds every key, and applications on { $machine } have root's privileges: { $names }.
+standby-runs-root-remedy = Choose another machine, or move them first: muster volume move { $first } --to MACHINE
+standby-has-muster = { $machine } has a Muster of its own ({ $found }), which the standby would replace.
+standby-has-muster-remedy = Choose another machine. If it is your former control node, leave it on until it has stepped down, and try again.
+standby-playbook-outside = The playbook { $playbook } is not at the top of your site folder, so it could not find its files on the standby.
+standby-playbook-outside-remedy = Put it and its roles into the site folder first.
+standby-remove-takes-no-name = --remove takes no name: there is only one standby.
+standby-remove-takes-no-name-remedy = Run: muster control-node standby --remove
+
+## The state
+
+standby-none = There is no standby.
+standby-offer = If the computer that runs Muster dies, you need a spare PC, a backup and the recovery kit. A control node can keep a second PC ready instead: muster control-node standby NAME
+standby-is = { $machine } is the standby of { $host }.
+standby-fresh = Its reminders, lists, memories, keys and rooms are up to date.
+standby-lags = { $since ->
+        [none] It is not up to date
+       *[other] It has not been up to date since { $since }
+    }: { $reason }.
+standby-lag-unreachable = Muster cannot reach it
+standby-lag-other-version = it has another version of Muster, or other settings
+standby-lag-incomplete = it has no complete copy yet
+standby-rest = Its copy of the runs, readings and audit log is from { $time }.
+standby-not-armed = At present it would not take over by itself. If { $host } dies, switch it off, then run on { $machine }: sudo muster take-over
+
+## Notifications from the standby
+
+standby-silent-title = The control node { $host } seems dead
+standby-silent-body = Its standby { $standby } cannot be sure, so it has not taken over. If { $host } is dead, switch it off. Then run “sudo muster take-over” on { $standby }, or press the key that its screen shows.
+standby-failed-title = { $standby } could not take over from { $host }
+standby-failed-body = The takeover failed, and { $standby } will try again. For the cause, run there: journalctl -u muster-standby

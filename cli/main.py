@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Annotated
 import typer
 
 from cli import completion
-from cli.control_node.handover import hand_over
+from cli.control_node.handover import hand_over, refuse_on_standby
 from cli.top_group import TopGroup
 from runtime import own_site
 from runtime.terminal.failure import host_error, print_failure
@@ -70,6 +70,7 @@ def main() -> None:
     """Run a command; on failure, print one line with the error and one with the remedy."""
     try:
         hand_over(sys.argv[1:])
+        refuse_on_standby(sys.argv[1:])
         own_site.prepare(sys.argv[1:])
         if os.environ.get(completion.VARIABLE):
             completion.start_completing()

@@ -6,10 +6,14 @@ from dataclasses import dataclass
 from datetime import datetime
 from itertools import zip_longest
 
+from fleet.base.messages import Text
+from fleet.cluster import takeover_texts
 from fleet.home.console_link import ConsoleLink
 from runtime.terminal.sign_in import qr_lines
 from standalone.first_boot.terminal import COLUMNS, LOGIN_HINT, ROWS, plain, wrapped
+from standalone.standby.status import Status
 
+TAKE_OVER_KEY, CONFIRM_KEY = b"t", b"y"
 _NARROWEST_TEXT = 24
 
 
@@ -81,6 +85,22 @@ def request(state: ConsoleLink, now: datetime) -> list[str] | None:
             return notice("An operator has refused the link", f"Ask again in {minutes} min.")
         case _:
             return None
+
+
+def standby(found: Status) -> list[str]:
+    """Whose standby this PC is, and what it is doing."""
+    title = plain(f"This PC is the standby of {found.control or 'a control node'}")
+    text = [each.to("en") for each in takeover_texts.state(found)]
+    return _with_keys(notice(title, *text), "T: take over" if found.can_take_over else "")
+
+
+def takeover_question(plan: Sequence[Text]) -> list[str]:
+    text = [line for each in plan for line in (each.to("en"), "")][:-1]
+    return _with_keys(notice("Take over now?", *text), "Y: take over   Any other key: cancel")
+
+
+def _with_keys(page: Sequence[str], keys: str) -> list[str]:
+    return [*page[:-1], f"{keys}   {page[-1]}".lstrip()]
 
 
 def notice(title: str, *text: str) -> list[str]:

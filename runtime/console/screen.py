@@ -15,6 +15,7 @@ import httpx
 
 from clients.http_check import answers
 from fleet.backups import page_restore
+from fleet.cluster import takeover_texts
 from fleet.home.console_link import ConsoleLink
 from fleet.home.control_node import SETTINGS, STANDBY
 from fleet.home.local_keys import read_key
@@ -25,9 +26,11 @@ from runtime.console import pages
 from standalone.base.errors import MusterError, SetupFailed
 from standalone.base.product import PRODUCT
 from standalone.first_boot.terminal import Terminal
+from standalone.standby import status
 
 _REFRESH_SECONDS = 5.0
 _ANSWER_SECONDS = 10.0
+_CONFIRM_SECONDS = 60.0
 _LINK_SECONDS = 60.0  # the agent may wait for its API, and for DNS
 
 
@@ -80,11 +83,28 @@ def offer_links(terminal: Terminal, settings: Settings) -> None:
             typed = terminal.keys(min(left, _REFRESH_SECONDS))
 
 
+def attend_standby(terminal: Terminal, settings: Settings, found: status.Status) -> None:
+    """Show the standby's state once. A takeover needs two different keys."""
+    terminal.show(pages.standby(found))
+    if terminal.keys(_REFRESH_SECONDS).lower() != pages.TAKE_OVER_KEY or not found.can_take_over:
+        return
+    terminal.forget_keys()
+    terminal.show(pages.takeover_question(takeover_texts.plan(settings, found)))
+    if terminal.keys(_CONFIRM_SECONDS).lower() == pages.CONFIRM_KEY:
+        sys.stderr.write("A takeover was asked for on the console.\n")
+        status.ask_to_take_over()
+        terminal.show(pages.notice("The takeover begins", "This takes some minutes."))
+        terminal.keys(_REFRESH_SECONDS)
+
+
 def serve(terminal: Terminal, load: Callable[[], Settings], goes_on: Callable[[], bool]) -> None:
     """Show the present state, since the address and the CA can change."""
     while goes_on():
         try:
             settings = load()
+            if standing_by := status.read():
+                attend_standby(terminal, settings, standing_by)
+                continue
             blocked = obstacle(settings)
             terminal.show(blocked or _present_page(settings))
             if b"\n" in terminal.keys(_REFRESH_SECONDS) and not blocked:

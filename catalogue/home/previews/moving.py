@@ -52,19 +52,21 @@ def check_move(settings: Settings, machine: Machine, fleet: Sequence[Machine] = 
     name = machine.name
     if control_node.addresses():
         raise refusal("move-from-control-node")
-    require_ready(machine)
-    if machine.address in own_addresses():
+    address = ready_address(machine)
+    if address in own_addresses():
         raise refusal("move-to-itself", machine=name)
-    if not is_real([machine.address], settings.lab_subnet):
+    if not is_real([address], settings.lab_subnet):
         raise refusal("move-to-laboratory", machine=name)
     if settings.playbook.parent not in {settings.site, PRODUCT}:
         raise refusal("move-playbook-outside", playbook=str(settings.playbook))
     check_host(settings, machine, fleet)
 
 
-def require_ready(machine: Machine) -> None:
+def ready_address(machine: Machine) -> str:
+    """Raises InvalidRequest unless the machine is ready."""
     if machine.state is not MachineState.READY or not machine.address:
         raise refusal("move-not-ready", machine=machine.name)
+    return machine.address
 
 
 def check_host(
@@ -110,9 +112,8 @@ def check_facts(
         raise refuse("move-system", f"{facts.get('system', '?')}, {facts.get('bits', '?')} bit")
     if facts.get("hostname") != name:
         raise refuse("move-hostname", facts.get("hostname", "?"))
-    if "standby" in facts:  # an earlier attempt has taken the room and the ports
-        return
-    if "former" in facts and purpose == "standby":  # its Muster has stepped down
+    # An earlier attempt, or a Muster that has stepped down, has taken the room and the ports.
+    if "standby" in facts or ("former" in facts and purpose == "standby"):
         return
     if "muster" in facts or "used" in facts:
         raise refuse(f"{purpose}-has-muster", facts.get("used", "muster.target"))

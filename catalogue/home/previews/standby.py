@@ -27,7 +27,7 @@ def check_standby(settings: Settings, machine: Machine, fleet: Sequence[Machine]
         raise refusal("standby-needs-control-node", machine=name)
     if machine.address in control_node.addresses() or own_machine([machine]):
         raise refusal("standby-is-control-node", machine=name)
-    moving.require_ready(machine)
+    moving.ready_address(machine)
     if settings.playbook.parent not in {settings.site, PRODUCT}:
         raise refusal("standby-playbook-outside", playbook=str(settings.playbook))
     if not standby.chosen(settings, [machine]) and (found := _root_applications(settings, name)):

@@ -55,6 +55,31 @@ standby-lag-incomplete = Er hat noch keine vollständige Kopie
 standby-rest = Seine Kopie der Läufe, der Messwerte und des Audit-Protokolls ist vom { $time }.
 standby-not-armed = Zurzeit würde er nicht von selbst übernehmen. Fällt { $host } aus, schalte ihn aus und führe auf { $machine } aus: sudo muster take-over
 
+## On the standby itself
+
+standby-here = Dieser PC ist der Ersatzrechner für { $host }, deshalb ist Muster hier gestoppt.
+standby-here-remedy = Führe den Befehl auf { $host } aus. Ist jener PC defekt, schalte ihn aus und führe hier aus: sudo muster take-over
+standby-here-following = { $host } antwortet. Muster läuft dort.
+standby-here-waiting = { $host } antwortet nicht. Vielleicht startet er neu, deshalb wartet der Ersatzrechner.
+standby-here-planned = { $host } ist absichtlich aus, deshalb übernimmt der Ersatzrechner nicht von selbst.
+standby-here-by-hand = { $host } scheint ausgefallen, aber der Ersatzrechner kann nicht sicher sein. Falls ja, schalte ihn aus und übernimm.
+standby-here-take-over = { $host } ist ausgefallen.
+standby-here-taking-over = Der Ersatzrechner übernimmt von { $host }. Das dauert einige Minuten.
+standby-here-no-copy = Dieser Ersatzrechner hat noch keine vollständige Kopie und kann nicht übernehmen.
+standby-here-no-copy-remedy = Ist der Steuerrechner defekt, stelle seine Sicherung wieder her: sudo muster backup restore KIT
+standby-here-answers = { $host } antwortet noch, deshalb übernimmt sein Ersatzrechner nicht.
+standby-here-answers-remedy = Ist Muster dort defekt, schalte jenen PC aus, warte eine halbe Minute und versuche es erneut.
+standby-here-failed = Die Übernahme ist fehlgeschlagen: { $error }
+standby-here-failed-remedy = Der Ersatzrechner versucht es von selbst erneut, solange { $host } nicht antwortet. Einzelheiten: journalctl -u muster-standby
+standby-here-unasked = Die Überwachung des Ersatzrechners ist nicht erreichbar: { $error }
+standby-here-unasked-remedy = Führe den Befehl mit sudo aus. Scheitert auch das: systemctl status muster-standby
+standby-here-slow = Die Übernahme ist noch nicht abgeschlossen.
+standby-here-slow-remedy = Sie läuft von selbst weiter. Einzelheiten: journalctl -u muster-standby, danach /var/log/muster-move.log
+standby-here-done = Muster läuft jetzt auf diesem PC: { $url }/
+standby-plan-becomes = Dieser PC wird dauerhaft Steuerrechner anstelle von { $host }. Schalte { $host } vorher aus: Ist er nur vom Netz getrennt, würden beide handeln, bis sie sich wieder erreichen.
+standby-plan-loses = Du verlierst Änderungen an Erinnerungen, Listen, Gemerktem, Schlüsseln und Räumen seit { $recent } sowie Läufe, Messwerte und das Audit-Protokoll seit { $rest }.
+standby-plan-after = Offene Genehmigungen verfallen. Anwendungen auf { $host } stehen still, bis du jenen Rechner ersetzt. Danach gibt es keinen Ersatzrechner.
+
 ## Notifications from the standby
 
 standby-silent-title = Der Steuerrechner { $host } scheint ausgefallen

@@ -55,6 +55,31 @@ standby-lag-incomplete = it has no complete copy yet
 standby-rest = Its copy of the runs, readings and audit log is from { $time }.
 standby-not-armed = At present it would not take over by itself. If { $host } dies, switch it off, then run on { $machine }: sudo muster take-over
 
+## On the standby itself
+
+standby-here = This PC is the standby of { $host }, so Muster is stopped here.
+standby-here-remedy = Run the command on { $host }. If that PC is dead, switch it off and run here: sudo muster take-over
+standby-here-following = { $host } answers. Muster runs there.
+standby-here-waiting = { $host } does not answer. It may be restarting, so the standby waits.
+standby-here-planned = { $host } is off on purpose, so the standby does not take over by itself.
+standby-here-by-hand = { $host } seems dead, but the standby cannot be sure. If it is, switch it off, and take over.
+standby-here-take-over = { $host } is dead.
+standby-here-taking-over = The standby is taking over from { $host }. This takes some minutes.
+standby-here-no-copy = This standby has no complete copy yet, so it cannot take over.
+standby-here-no-copy-remedy = If the control node is dead, restore its backup: sudo muster backup restore KIT
+standby-here-answers = { $host } still answers, so its standby does not take over.
+standby-here-answers-remedy = If Muster is broken there, switch that PC off, wait half a minute, and try again.
+standby-here-failed = The takeover has failed: { $error }
+standby-here-failed-remedy = The standby tries again by itself while { $host } is silent. For details: journalctl -u muster-standby
+standby-here-unasked = The standby's watch cannot be asked: { $error }
+standby-here-unasked-remedy = Run this with sudo. If that fails too: systemctl status muster-standby
+standby-here-slow = The takeover has not finished.
+standby-here-slow-remedy = It goes on by itself. For details: journalctl -u muster-standby, and then /var/log/muster-move.log
+standby-here-done = Muster runs on this PC now: { $url }/
+standby-plan-becomes = This PC becomes the control node in place of { $host }, for good. Switch { $host } off first: if it is only cut off, both would act until they meet.
+standby-plan-loses = You lose changes to reminders, lists, memories, keys and rooms since { $recent }, and runs, readings and the audit log since { $rest }.
+standby-plan-after = Open approvals are void. Applications on { $host } stay down until you replace that machine. Afterwards there is no standby.
+
 ## Notifications from the standby
 
 standby-silent-title = The control node { $host } seems dead

@@ -2,6 +2,7 @@
 
 import os
 import shlex
+import subprocess
 
 import pytest
 from jinja2 import Environment
@@ -24,6 +25,7 @@ WRAPPER = PRODUCT / "roles/provisioning_api/templates/muster.sh.j2"
         ("status", "MUSTER_HOME", False),
         ("--site other status", "HOME", False),
         ("--verbose control-node install", "HOME", False),
+        ("control-node standby attic", "HOME", True),
         ("machine --help", "HOME", False),
         ("", "HOME", False),
         ("job deploy -h", "HOME", False),
@@ -57,3 +59,17 @@ def test_each_operation_that_reads_a_file_starts_as_root() -> None:
     reading = [e.command for e in operations().values() if any(p.arg.read for p in e.public)]
     assert "ssh-key add" in reading
     assert [] == [command for command in reading if f'"{command} "*' not in WRAPPER.read_text()]
+
+
+@pytest.mark.parametrize(("command", "expected"), [("standby a", "service"), ("install", "clone")])
+def test_the_standby_is_chosen_by_the_running_muster(tmp_path, command, expected) -> None:
+    """The installer has a home of its own, without the machines."""
+    for name, said in {"setpriv": "service", "clone": "clone"}.items():
+        (tmp_path / name).write_text(f"#!/bin/sh\nprintf {said}\n")
+        (tmp_path / name).chmod(0o755)
+    jinja = Environment(autoescape=False)
+    jinja.filters["quote"] = lambda value: shlex.quote(str(value))
+    template = jinja.from_string(WRAPPER.read_text())
+    script = template.render(provisioning_api_installer=tmp_path / "clone")
+    line = ["/bin/sh", "-c", script, "muster", "control-node", *command.split()]
+    assert expected == subprocess.check_output(line, env={"PATH": str(tmp_path)}, text=True)

@@ -5,6 +5,11 @@ Usage: .venv/bin/python -m tests.pictures [NAME...]
 Without a name, it makes those that need docs/start/tutorial.md up to step 5. `dead-pc` needs step
 6. Make `disk-approval` last: it leaves a sample PC in the registry, because the laboratory's own
 PCs have nothing on their disks to show.
+
+Three pictures need more than this laboratory, and are cut from the screenshots of
+`MUSTER_TEST_SCREENSHOTS=var/shots ./muster test long --fresh --shard NAME`: `data-disk` from the
+shard `kernel`, `update` from `update`, and `move` from `move`. Cut off the end of the move's plan,
+which can name a path of your computer.
 """
 
 import sys

@@ -140,7 +140,7 @@ def _buttons(
         "unplanned_restart": [command("journal", "journalctl", "-b", "-1", "-n", "50")],
         "filesystem_repaired": [tab("disks"), backups],
         "kernel_fallback cmos_battery_dead network_card_changed network_card_hung": [
-            view("manual", "manual", "self-recovery")
+            view("manual", "manual", "power", section="when-a-pc-hangs-or-does-not-boot")
         ],
         "network_errors on_battery": [tab("health")],
         "unit_failed": [

@@ -250,13 +250,13 @@ def _about_firmware(case: Case) -> str:
     if package is None:
         return (
             "If it reports no network although the PC booted from the network, its network card "
-            "needs firmware that the installer lacks (docs/reference/network-boot.md)."
+            "needs firmware that the installer lacks (docs/reference/installation.md)."
         )
     if package in case.host.firmware:
         return f"Its network card ({case.card}) has its firmware, {package}."
     return (
         f"Its network card ({case.card}) needs the firmware in Debian's package {package}, which "
-        "the boot files lack (docs/reference/network-boot.md)."
+        "the boot files lack (docs/reference/installation.md)."
     )
 
 

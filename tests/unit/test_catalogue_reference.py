@@ -25,6 +25,29 @@ SECTIONS = {
     "Operations on the cluster": "These also take `when`.",
     "Facts": "These change nothing, and also take `machine` and `exclude`.",
 }
+FOOT = """\
+## Other tools
+
+A policy can also name the agent's own tools. These concern the fleet:
+
+- Status: `query_fleet`, `troubleshoot`, `machines`, `machine`, `awake`, `timeline`, `jobs`, `todo`,
+  `shell`, `current_time`, `search_manual`
+- Alerts: `dismiss`, `mute`, `unmute`, `list_limits`, `set_limit`, `remove_limit`,
+  `test_notifications`
+- Runs: `provision`, `ansible`, `flow_…`, `run_plan`, `list_runs`, `explain_run`, `retry_run`,
+  `cancel_run`, `list_schedules`, `cancel_schedule`
+- Machines: `new_pc`, `add_machine`, `remove_machine`, `rename_machine`, `set_address`,
+  `plan_downtime`, `waiting_pcs`, `inspection`, `doctor`, `inspect_machine`, `approve_install`,
+  `approve_installs`
+- Cluster: `cluster`, `cluster_jobs`, `cluster_logs`, `cluster_capacity`, `consul_health`,
+  `application_form`
+- Muster: `change_settings`, `set_debug`, `list_keys`, `revoke_key`, `experts`, `language_models`,
+  `use_language_model`
+
+These concern the conversation: `code_runner`, `vision`, `read_attachment`, `keep_letter`,
+`search_drawer`, `remove_letter`, `calculate`, `convert_units`, `count_days`, `add_to_date`,
+`remember`, `recall`, `where`, `forget`, `list_snapshots`, `save_snapshot`, `load_snapshot` and
+`delete_snapshot`."""
 COLUMNS = "| command | tool | say |\n|---|---|---|"
 
 
@@ -53,7 +76,7 @@ def test_the_reference_matches_the_catalogue():
     for title, introduction in SECTIONS.items():
         if rows := sorted(row(each) for each in built_in() if section_of(each) == title):
             parts += [f"## {title}", introduction, "\n".join([COLUMNS, *rows])]
-    text = "\n\n".join(parts) + "\n"
+    text = "\n\n".join([*parts, FOOT]) + "\n"
     if WANTS_UPDATE:
         PAGE.write_text(text, encoding="utf-8")
     assert text == PAGE.read_text(encoding="utf-8"), f"Run: {UPDATE}"

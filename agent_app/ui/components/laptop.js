@@ -29,7 +29,7 @@ export function WhileClosed() {
       [t("laptop.stops"), t("laptop.stops-detail")],
       [t("laptop.goes-on"), t("laptop.goes-on-detail")],
       [t("laptop.afterwards"), t("laptop.afterwards-detail")],
-      [t("laptop.always"), link(["manual", "move"], t("laptop.always-detail"))],
+      [t("laptop.always"), link(["manual", "control-node"], t("laptop.always-detail"))],
     ]),
   );
 }

@@ -49,7 +49,7 @@ common_drivers_enabled: true
 # With those, install NVIDIA's proprietary driver for a card that it supports, from contrib and non-free.
 common_nvidia_enabled: true
 
-# Recovery from faults, on PCs that Muster installed: docs/guides/self-recovery.md
+# Recovery from faults, on PCs that Muster installed: docs/guides/power.md
 # Reset the PC when it has been frozen for two minutes.
 common_watchdog: true
 # Reboot 30 seconds after a kernel panic or oops.

@@ -54,7 +54,7 @@ from tasks.machines.assets.own_udebs import RECIPES, Built, repack
 _INDEX_SECONDS = 1800.0
 _NO_FIRMWARE = (
     "The mirror has no non-free-firmware, which some network cards need "
-    "(docs/reference/network-boot.md)."
+    "(docs/reference/installation.md)."
 )
 RECIPE = 5
 """Increment this to force a rebuild of the assets from unchanged packages."""

@@ -283,9 +283,8 @@ def test_what_a_flow_outside_the_catalogue_would_cost(name, disturbances, expect
 
 def test_every_deployment_is_guarded_or_listed_with_its_reason():
     listed = yaml.safe_load((PRODUCT / "prefect.yaml").read_text())["deployments"]
-    section = (
-        (PRODUCT / "docs/reference/guard.md").read_text().partition("| not checked | why |")[2]
-    )
+    page = (PRODUCT / "docs/reference/operation-rules.md").read_text()
+    section = page.partition("| not checked | why |")[2]
     rows = re.findall(r"^\| (`.+`) \| \w.{20,} \|$", section.partition("\n\n")[0], re.MULTILINE)
     exempt = re.findall(r"`([a-z-]+)`", " ".join(rows))
     changing = [each["name"] for each in listed if "agent:read" not in each["tags"]]

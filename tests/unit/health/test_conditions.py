@@ -141,11 +141,16 @@ def test_every_fix_is_an_operation_or_a_flow():
 
 
 def test_the_manual_lists_the_rules():
-    rows = ["| kind | severity | when, and until when |", "|---|---|---|"]
-    rows += [f"| `{r.kind}` | {r.severity} | {r.find.__doc__.splitlines()[0]} |" for r in RULES]
-    page = PRODUCT / "docs/reference/conditions.md"
+    """With the part of each docstring that says when the condition begins."""
+    lines = ""
+    for each in RULES:
+        kind = f"**`{each.kind}`**" if each.severity == "critical" else f"`{each.kind}`"
+        begins = re.split(r"; |\. Ends ", each.find.__doc__.splitlines()[0])[0]
+        lines += f"- {kind}: {begins.rstrip('.')}.\n"
+    page = PRODUCT / "docs/reference/monitoring.md"
     text = page.read_text("utf-8")
-    generated = re.sub(r"(?m)^\| kind \|.*\n(\|.*\n)*", "\n".join([*rows, ""]), text)
+    generated, count = re.subn(r"(?<=<!-- rules -->\n)(- .*\n)+", lines, text)
+    assert 1 == count
     if WANTS_UPDATE:
         page.write_text(generated, "utf-8")
     assert generated == page.read_text("utf-8"), "Run this test with MUSTER_TEST_UPDATE=1."

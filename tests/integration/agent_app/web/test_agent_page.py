@@ -670,7 +670,7 @@ def test_the_answer_replaces_the_choices_and_names_its_model(page: Page, stage: 
 
 
 def test_a_link_to_the_manual_opens_its_section(page: Page, stage: WebStage) -> None:
-    link = f"{stage.url}/#/manual/page?section=when-something-is-down"
+    link = f"{stage.url}/#/manual/mission-control?section=when-something-is-down"
     stage.do(stage.conversations.tell("manual", f"See there.\n{link}", {"link": link}))
     sign_in(page, stage, "manual")
     held: list[Route] = []

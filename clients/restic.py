@@ -48,6 +48,7 @@ from standalone.base.remote_text import sanitize
 _TAG = "muster-home"
 _HOME_TAG = "home:"
 VOLUME_TAG, VOLUME_ID_TAG = "muster-volume", "volume:"
+FREQUENT_TAG = "frequent"
 # These would win over our password and address.
 _RIVALS = (
     "RESTIC_PASSWORD",
@@ -143,8 +144,13 @@ class Restic:
     def copyable(self, home_id: str) -> set[Dated]:
         """The backups that a copy from here would offer."""
         return {
-            Dated(id=x["backup"], time=x["time"], is_inconsistent="inconsistent" in x["tags"])
-            for x in self.listed(f"{_HOME_TAG}{home_id}")
+            Dated(
+                id=each["backup"],
+                time=each["time"],
+                is_inconsistent="inconsistent" in each["tags"],
+                is_frequent=FREQUENT_TAG in each["tags"],
+            )
+            for each in self.listed(f"{_HOME_TAG}{home_id}")
         }
 
     def free_space(self) -> None:

@@ -17,7 +17,7 @@ from urllib.parse import quote, unquote
 from clients.repository_files.files import Files, FolderFiles
 from clients.repository_files.opening import open_files
 from clients.repository_files.sftp import SftpFiles
-from clients.restic import VOLUME_ID_TAG, VOLUME_TAG, Restic, answering
+from clients.restic import FREQUENT_TAG, VOLUME_ID_TAG, VOLUME_TAG, Restic, answering
 from clients.restic_errors import NoRepository, RepositoryFull
 from clients.restic_keys import quick_key
 from fleet.applications.compose.left_out import is_source
@@ -154,9 +154,12 @@ class VolumeBackups(VolumeRestic):
             self._own[volume_id] = VolumeRestic(self._settings, repository, self._seconds)
         return self._own[volume_id]
 
-    def tags(self, volume_id: str, left_out: Collection[str] = ()) -> str:
-        without = "".join(f",{_LEFT_OUT_TAG}{quote(each)}" for each in left_out)
-        return f"{VOLUME_TAG},home:{self.home_id},{VOLUME_ID_TAG}{volume_id}{without}"
+    def tags(
+        self, volume_id: str, left_out: Collection[str] = (), *, is_frequent: bool = False
+    ) -> str:
+        tags = [VOLUME_TAG, f"home:{self.home_id}", f"{VOLUME_ID_TAG}{volume_id}"]
+        tags += [f"{_LEFT_OUT_TAG}{quote(each)}" for each in left_out]
+        return ",".join([*tags, FREQUENT_TAG] if is_frequent else tags)
 
     @cached_property
     def archives(self) -> list[VolumeBackup]:
@@ -301,6 +304,7 @@ def _backup_of(found: dict[str, Any], volume_id: str, root: str | None) -> Volum
         volume=volume_id,
         root=root,
         is_inconsistent="inconsistent" in found["tags"],
+        is_frequent=FREQUENT_TAG in found["tags"],
         size=numbers.get("size"),
         files=numbers.get("files"),
         left_out=tuple(sorted(filter(is_source, map(unquote, without)))),

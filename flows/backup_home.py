@@ -13,7 +13,6 @@ from fleet.home import backup_wanted
 from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import current_run
 from flows.runtime.step import run_step
-from standalone.base import locks
 from tasks.backups import local, second
 from tasks.backups.save import save
 from tasks.backups.save_volumes import save_volumes
@@ -29,7 +28,7 @@ def backup_home() -> str:
         run_step("create the local repository", lambda: local.start(run.settings))
     is_scheduled = bool({"auto-scheduled", schedule.MISSED_TAG} & {*flow_run.tags})
     adapts = is_scheduled and run.settings.backup_adaptive
-    if adapts and locks.is_held(contents.lock_path(run.settings)):
+    if adapts and contents.keeps_awake(run.settings):
         return "Another backup or a restore is running. This backup is made up afterwards."
     last, now = status.read(run.settings.home).saved_at, datetime.now(UTC)
     # If a scheduled backup is due, this one stands in for it.

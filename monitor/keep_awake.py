@@ -62,7 +62,7 @@ class KeepAwake(WorkerThread):
             self._shown = state
 
     def _has_runs(self) -> bool:
-        is_backing_up = locks.is_held(contents.lock_path(self._settings))
+        is_backing_up = contents.keeps_awake(self._settings)
         return is_backing_up or bool(locks.held_runs(self._settings.locks_dir))
 
     def _run(self) -> None:

@@ -66,7 +66,7 @@ class MissedBackup(WorkerThread):
         if key == self._started or now - since < _SETTLE:
             return
         is_in_reach = is_new or any(self._in_reach())
-        if is_in_reach and self._is_scheduled() and not self._is_under_way():
+        if is_in_reach and is_scheduled(self._prefect) and not self._is_under_way():
             self._start(key, "make up a missed backup")
             self._started = key
 
@@ -76,7 +76,7 @@ class MissedBackup(WorkerThread):
         failed = {key for key, last in volume_status.read(settings).items() if last.failure}
         known = (each for each in volumes.read(settings).volumes if each.id not in failed)
         new = [each for each in known if volume_status.lacks_first(settings, each)]
-        if not (new and any(self._in_reach()) and self._is_scheduled()):
+        if not (new and any(self._in_reach()) and is_scheduled(self._prefect)):
             return
         with self._registry.read() as session:
             fleet = machines.listing(session)
@@ -96,7 +96,7 @@ class MissedBackup(WorkerThread):
             self._was_away = False
         elif not all(self._in_reach()):
             self._was_away = True
-        elif self._was_away and self._is_scheduled() and not self._is_under_way():
+        elif self._was_away and is_scheduled(self._prefect) and not self._is_under_way():
             self._start(f"catch-up-{now.timestamp():.0f}", "catch up on a repository")
             self._was_away = False
 
@@ -108,7 +108,7 @@ class MissedBackup(WorkerThread):
         saved_at = status.read(self._settings.home).saved_at
         if saved_at and saved_at > asked:
             self._granted = asked
-        elif any(self._in_reach()) and self._is_scheduled() and not self._is_under_way():
+        elif any(self._in_reach()) and is_scheduled(self._prefect) and not self._is_under_way():
             self._start(
                 f"wanted-{asked.timestamp()}", "save a revocation or a mute", backup_wanted.TAG
             )
@@ -140,11 +140,6 @@ class MissedBackup(WorkerThread):
             for each in repository.repository_of(self._settings).both
         ]
 
-    def _is_scheduled(self) -> bool:
-        """False if the owner has paused the backups in Prefect."""
-        found = [e for e in self._prefect.deployments() if e.name == _FLOW and not e.paused]
-        return any(schedule.active for each in found for schedule in each.schedules)
-
     def _is_under_way(self, *others: str) -> bool:
         if locks.is_held(contents.lock_path(self._settings)):
             return True
@@ -161,6 +156,12 @@ class MissedBackup(WorkerThread):
                 logger.info("making up a backup postponed: %s", error.detail)
             except Exception:
                 logger.exception("making up a backup failed and will be retried")
+
+
+def is_scheduled(prefect: Prefect) -> bool:
+    """False if the owner has paused the backups in Prefect."""
+    found = [each for each in prefect.deployments() if each.name == _FLOW and not each.paused]
+    return any(schedule.active for each in found for schedule in each.schedules)
 
 
 def _in_use(known: Sequence[Volume], nomad: Nomad) -> list[tuple[Volume, str]]:

@@ -154,7 +154,7 @@ class PowerManager(WorkerThread):
         busy |= {each.name for each in fleet if names_on(self._settings, each)}
         watching = watcher.recorded(self._settings)
         busy |= {each.name for each in fleet if each.id in watching}
-        if locks.is_held(contents.lock_path(self._settings)):
+        if contents.keeps_awake(self._settings):
             busy |= {each.name for each in keepers(self._settings, fleet)}
         if sleeper := self._planner.to_wake(fleet, waiting, now):
             self._last_run = self._start("wake-machines", [sleeper], "wake on demand")

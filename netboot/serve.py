@@ -31,6 +31,7 @@ from monitor.address_watch import AddressWatch
 from monitor.application_watch import ApplicationWatch
 from monitor.cluster_watch import ClusterWatch
 from monitor.collector import Collector
+from monitor.frequent_backups import FrequentBackups
 from monitor.heartbeat import Heartbeat
 from monitor.keep_awake import KeepAwake
 from monitor.missed_backup import MissedBackup
@@ -112,6 +113,7 @@ def run(settings: Settings) -> None:
         threads += [TermAnnouncer(settings), KeepAwake(settings, registry)]
         threads += [each(settings, registry) for each in (RunnerWatch, ApplicationWatch)]
         threads += [each(settings, registry, orchestrator) for each in (MissedBackup, AddressWatch)]
+        threads.append(FrequentBackups(settings, orchestrator))
         restart = partial(setattr, server, "should_exit", True)
         if serves_lan(settings):
             threads.append(Presence(settings, orchestrator, restart))

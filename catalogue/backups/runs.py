@@ -61,6 +61,7 @@ def setup_backup(
         lines += _of_replacement(cluster, machine and pins["machine"])
     if local.lacks_place(cluster.settings) and cluster.settings.backup_interval_hours == 1:
         lines.append(Text("preview-backup-hourly"))
+        lines += [Text("preview-backup-frequent")] if cluster.settings.backup_frequent else []
     return Change(paragraphs(lines), pins=pins)
 
 

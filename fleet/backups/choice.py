@@ -17,6 +17,8 @@ class Dated(Frozen):
     time: datetime
     is_inconsistent: bool = False
     """Its files were read while jobs wrote to them, because the pause failed."""
+    is_frequent: bool = False
+    """It was made between the hourly backups, and expires within hours."""
 
     def flaw(self, now: datetime) -> Literal["inconsistent", "future"] | None:
         if self.is_inconsistent:

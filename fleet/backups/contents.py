@@ -20,6 +20,7 @@ from pydantic import Field
 from fleet.base.frozen import Frozen
 from fleet.home.settings import Settings
 from fleet.home.state.files import FILES, declaration_of
+from standalone.base import locks
 from standalone.base.errors import BackupFailed
 from standalone.base.product import PRODUCT
 
@@ -76,6 +77,16 @@ def work_folder(settings: Settings) -> Path:
 def lock_path(settings: Settings) -> Path:
     """The lock that a backup, a check or a restore holds."""
     return settings.locks_dir / "backup.lock"
+
+
+def frequent_lock_path(settings: Settings) -> Path:
+    """A round of frequent backups holds this lock too, inside the other."""
+    return settings.locks_dir / "frequent-backup.lock"
+
+
+def keeps_awake(settings: Settings) -> bool:
+    """Whether a backup, a check or a restore is under way for which computers must stay on."""
+    return locks.is_held(lock_path(settings)) and not locks.is_held(frequent_lock_path(settings))
 
 
 def unfinished_restore(settings: Settings) -> Path:

@@ -8,6 +8,7 @@ from typing import Literal
 
 from pydantic import Field
 
+from fleet.backups import frequent
 from fleet.backups.choice import Dated, is_future
 from fleet.backups.schedule import periods
 from fleet.backups.volume_status import Latest, Suspicion
@@ -111,6 +112,7 @@ def expired(
     restic cannot decide that, because a volume's older backups may be in another repository.
     Backups from the future stay, and displace none. Inconsistent ones displace no consistent one.
     Nor does a new volume displace those of one with the same id, which was `deleted_at` a time.
+    Frequent backups expire early, and displace no other.
     """
     now = now or datetime.now(UTC)
     past = sorted((each for each in backups if not is_future(each.time, now)), key=lambda b: b.time)
@@ -121,8 +123,10 @@ def expired(
     return [each for each in past if each.id not in kept]
 
 
-def _kept(settings: Settings, ordered: Sequence[VolumeBackup]) -> set[str]:
-    kept = {each.id for each in ordered if ordered[-1].time - each.time < timedelta(days=2)}
+def _kept(settings: Settings, backups: Sequence[VolumeBackup]) -> set[str]:
+    kept = {each.id for each in backups if backups[-1].time - each.time < frequent.KEPT}
+    ordered = [each for each in backups if not each.is_frequent]
+    kept |= {each.id for each in ordered if ordered[-1].time - each.time < timedelta(days=2)}
     for _, period, count in periods(settings):
         newest = {each.time.astimezone(UTC).strftime(period): each.id for each in ordered}
         kept.update(list(reversed(newest.values()))[:count])

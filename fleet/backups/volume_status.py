@@ -36,6 +36,15 @@ class Latest(Frozen):
     """The repository in which the last backup was made: the second, while the first is off."""
     pause_seconds: float | None = None
     pause_limit: float | None = None
+    seconds: float | None = None
+    added_bytes: int | None = None
+    """With `seconds` and `pause_seconds`, the last backup's cost."""
+    fingerprint: int | None = None
+    """That of the folder, if the last backup has it at one instant."""
+    frequent_at: datetime | None = None
+    """The time of the newest frequent backup."""
+    has_frequent_failed: bool = False
+    """No other frequent backup is tried until an ordinary one has succeeded."""
     interval_hours: int = 1
     interval_from: datetime | None = None
     """With `backup_adaptive`, the interval that the attempt at this time has called for."""

@@ -1,6 +1,7 @@
 """Back up all host volumes, each as its jobs ask for."""
 
 import re
+import time
 from collections.abc import Callable, Collection, Sequence
 from contextlib import closing, suppress
 from datetime import UTC, datetime
@@ -98,6 +99,8 @@ def save_volumes(
                 prune.make_room(settings, repository.repository)
             elif prunes:
                 repository.prune_volumes(keep_unfinished=True)
+            else:
+                repository.thin()
 
     work.resumable(settings, act)
     return list(outcomes.values())
@@ -178,7 +181,7 @@ def _attempt(
     try:
         with step(f"back up the volume {volume}") as progress:
             options = {"as_is": as_is, "progress": progress, "left_out": left_out}
-            backup = _save(partial(_in_either, settings, repository, **options), jobs, machine)
+            backup = save_with_jobs(partial(_in_either, settings, repository, **options), jobs)
     except OnlyInconsistent as error:
         return outcome(failure=str(error), inconsistent_backup=error.backup.id)
     except MusterError as error:
@@ -223,16 +226,23 @@ def _in_either(
     return prune.in_either(settings, repository.repository, save)
 
 
-def _save(take: Callable[..., VolumeBackup], jobs: VolumeJobs, machine: Machine) -> VolumeBackup:
+def save_with_jobs(
+    take: Callable[..., VolumeBackup], jobs: VolumeJobs, *, is_frequent: bool = False
+) -> VolumeBackup:
+    """Do what the volume's jobs ask for, around `take`, which is like `VolumeRepository.save`."""
+    began, machine = time.monotonic(), holder_of(jobs.volume, jobs.fleet)
     folder = RemoteFolder(jobs.settings, machine, jobs.volume.path)
     if machine.health.status != "online":
         folder.state()  # the cluster may be off with it
     mounts = _mounts(jobs)
     stopping = {each.job for each in mounts if each.wants_stop}
+    if stopping and is_frequent:
+        raise BackupFailed(f"It would stop {', '.join(stopping)}.")
     if stopping or any(each.commands for each in mounts):
         folder.state()  # disturb no job for a machine that does not answer
     jobs.run_commands(mounts)
-    save = partial(take, jobs.volume, folder, pause=pause_for(mounts))
+    options = {"pause": pause_for(mounts), "is_frequent": is_frequent, "began": began}
+    save = partial(take, jobs.volume, folder, **options)
     if not stopping:
         return save()
     if jobs.is_drained(machine):

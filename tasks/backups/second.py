@@ -12,8 +12,7 @@ from clients.restic import Restic, answers
 from clients.restic_errors import NoRepository
 from clients.restic_fencing import Fence
 from clients.volume_backups import VolumeBackups, VolumeRestic
-from fleet.applications.records import kept_backups
-from fleet.backups import status, volume_status
+from fleet.backups import named, status, volume_status
 from fleet.backups.choice import Dated
 from fleet.backups.repository import Repository, repository_of
 from fleet.backups.volume_backups import VolumeBackup, expired
@@ -60,6 +59,15 @@ def copy_volume(
         return f"The volume {name} has a copy in {target.name}."
 
     return _recorded(settings, "copy", act, step, "synchronise with", is_partial=True)
+
+
+def copy_frequent(
+    settings: Settings, source: Repository, target: Repository, ids: Sequence[str]
+) -> None:
+    """Copy these volumes' backups, and record no failure. The caller holds the lock."""
+    Fence(settings, target).confirm()
+    if errors := _Transfer(settings, source, target, is_back=True).of_volumes(ids):
+        raise errors[0]
 
 
 def check(settings: Settings, step: work.Steps = work.quietly) -> Outcome | None:
@@ -125,11 +133,13 @@ def _copy(settings: Settings, second: Repository, *, prunes: bool) -> str:
     there = _Transfer(settings, first, second)
     errors = there.run(volume_ids(settings))
     try:
+        pruned = VolumeRepository(settings, second)
         if prunes:
-            pruned = VolumeRepository(settings, second)
             pruned.prune(pruned.home_id)
             pruned.prune_volumes()
             prune.set_reserve(settings, second, is_wanted=True)
+        else:
+            pruned.thin()
     except BackupFailed as error:
         errors.append(error)
     if there.target_has_more:
@@ -155,13 +165,17 @@ class _Transfer:
 
     def run(self, ids: Sequence[str]) -> list[BackupFailed]:
         """Copy the backups of the home and of these volumes; return the volumes' errors."""
-        settings, errors = self._settings, list[BackupFailed]()
+        settings = self._settings
         # These fail if a disk is not mounted, before anything is created in its place.
         self._source.probe()
         Fence(settings, self._target.repository).confirm()
         self._fill(self._source, self._target)
         if (home := status.read(settings.home)).repository == self._source.repository.name:
             status.update(settings.home, copy_saved_at=home.saved_at)
+        return self.of_volumes(ids)
+
+    def of_volumes(self, ids: Sequence[str]) -> list[BackupFailed]:
+        errors = list[BackupFailed]()
         for volume_id in ids:
             try:
                 if self._fill(self._source.own(volume_id), self._target.own(volume_id), volume_id):
@@ -195,7 +209,7 @@ class _Transfer:
         last = volume_status.read(settings).get(volume_id, Latest()) if volume_id else Latest()
         dated = [VolumeBackup(machine="", **dict(each)) for each in backups]
         old = {each.id for each in expired(settings, dated, None, last.deleted_at)}
-        old -= kept_backups(settings.home) if old and volume_id else set()
+        old -= named.needed(settings) if old and volume_id else set()
         return {each for each in backups if each.id not in old}
 
     def _record(self, volume_id: str) -> None:

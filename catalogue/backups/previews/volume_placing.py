@@ -19,7 +19,7 @@ from clients.ssh.compose import Runner
 from clients.ssh.shell import Shell
 from clients.ssh.volume_paths import is_missing
 from fleet.applications.compose import left_out
-from fleet.backups import losses, volume_status
+from fleet.backups import losses, named, volume_status
 from fleet.backups.overview import BackupOverview, Listing, StoredBackup
 from fleet.backups.repository import repository_of
 from fleet.backups.volume_backups import inner_path
@@ -90,7 +90,8 @@ def change(cluster: Cluster, wanted: Wanted, plan: Callable[[], Any] | None) -> 
     ids = volume_ids(cluster.settings) if plan else ()
     placement, known = history(state, wanted.volume, wanted.source, ids)
     if not known.present:
-        return _revival(cluster, placement, wanted, _backup(known, state.listing, wanted, plan))
+        backup = _backup(cluster.settings, known, state.listing, wanted, plan)
+        return _revival(cluster, placement, wanted, backup)
     before, after, target = _route(cluster, placement, known.present, wanted)
     if only and after != before:
         raise refusal("restore-volume-only-here")
@@ -104,7 +105,7 @@ def change(cluster: Cluster, wanted: Wanted, plan: Callable[[], Any] | None) -> 
     if plan().is_there if plan else wanted.is_move and after == before:
         said = Text("restore-volume-is-there", volume=after.name, machine=target.name)
         return Change(paragraphs([said, *notes]), pins=pins | {"is_there": True})
-    if backup := _backup(known, state.listing, wanted, plan):
+    if backup := _backup(cluster.settings, known, state.listing, wanted, plan):
         pins |= {"backup": backup.id, "time": shown_time(cluster.settings, backup.time)}
         notes += _about(cluster.settings, before, backup, only)
     if not plan:
@@ -210,11 +211,17 @@ def _route(
 
 
 def _backup(
-    known: History, listing: Listing, wanted: Wanted, plan: Callable[[], Any] | None
+    settings: Settings,
+    known: History,
+    listing: Listing,
+    wanted: Wanted,
+    plan: Callable[[], Any] | None,
 ) -> Any:
     """The backup to restore, or None for a move. A deleted volume has no files to move."""
     if not wanted.is_move:
-        return plan().backup if plan else _listed(known, listing, wanted)
+        backup = plan().backup if plan else _listed(known, listing, wanted)
+        named.keep(settings, backup)
+        return backup
     if not known.present:
         raise refusal("restore-volume-unknown", volume=wanted.volume[:200])
     return None

@@ -49,6 +49,7 @@ preview-second-backup =
 preview-backup-takes-over = Der neue Ort erhält eine Kopie der bisherigen Sicherungen in { $repository }, sofern dieses Ziel noch antwortet. Seine Dateien werden nicht gelöscht.
 preview-backup-refills = Ein neuer Ort ersetzt das erste Sicherungsziel und erhält die bisherigen Sicherungen, die { $second } hat.
 preview-backup-hourly = Danach wird stündlich gesichert. Hat sich ein Volume geändert, pausieren seine Jobs dabei; dauert das lange, wird es seltener gesichert.
+preview-backup-frequent = Dazwischen wird ein geändertes Volume alle zehn Minuten gesichert, wenn das wenig kostet.
 preview-backup-copy = { $copy_on } bekommt ein Konto ohne Shell und eine Kopie jeder Sicherung, damit die Volumes von { $machine } einen Ausfall überstehen. Soll die Kopie stattdessen außer Haus liegen, führe danach aus: muster backup setup --second ADRESSE
 backup-copy-same-place = Dort liegen die Sicherungen schon. Wähle für die zweite Kopie einen anderen Ort.
 backup-setup-needs-target = Nenne entweder einen Computer oder einen Ordner für die Sicherungen.

@@ -51,8 +51,10 @@ setting-backup-interval-hours-value = { $value ->
     }
 setting-backup-adaptive = Seltener nach langen Pausen
 setting-backup-adaptive-help = Ein Volume, dessen Jobs länger als 10 Sekunden pausieren, wird seltener gesichert, aber mindestens täglich.
+setting-backup-frequent = Alle zehn Minuten, wo das wenig kostet
+setting-backup-frequent-help = Zwischen den stündlichen Sicherungen, für geänderte Volumes. Diese Sicherungen bleiben sechs Stunden erhalten und wecken keinen PC.
 setting-backup-keep-daily = Tägliche Sicherungen behalten
-setting-backup-keep-daily-help = Alle Sicherungen der letzten zwei Tage bleiben zusätzlich erhalten.
+setting-backup-keep-daily-help = Die stündlichen Sicherungen der letzten zwei Tage bleiben zusätzlich erhalten.
 setting-backup-keep-daily-effect = Die nächste Sicherung löscht ältere Sicherungen, die über diese Anzahl hinausgehen.
 setting-backup-keep-weekly = Wöchentliche Sicherungen behalten
 setting-backup-keep-weekly-help = Die letzte Sicherung jeder Woche.

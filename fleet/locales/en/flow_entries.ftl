@@ -49,6 +49,7 @@ preview-second-backup =
 preview-backup-takes-over = The new place gets a copy of the earlier backups in { $repository }, if that still answers. Its files are not deleted.
 preview-backup-refills = A new place replaces the first repository, and gets the earlier backups that { $second } has.
 preview-backup-hourly = Backups then run every hour. A volume that has changed pauses its jobs meanwhile; if that takes long, it is backed up less often.
+preview-backup-frequent = In between, a changed volume is backed up every ten minutes, if that costs little.
 preview-backup-copy = { $copy_on } gets an account without a shell, and a copy of every backup, so that the volumes of { $machine } survive it. To keep the copy outside the house instead, run afterwards: muster backup setup --second ADDRESS
 backup-copy-same-place = The backups are there already. Choose another place for the second copy.
 backup-setup-needs-target = Name either a machine or a folder for the backups.

@@ -54,8 +54,10 @@ setting-backup-interval-hours-value = { $value ->
     }
 setting-backup-adaptive = Less often after long pauses
 setting-backup-adaptive-help = A volume whose jobs pause for more than 10 seconds is backed up less often, but at least daily.
+setting-backup-frequent = Every ten minutes where that costs little
+setting-backup-frequent-help = Between the hourly backups, for volumes that have changed. These backups are kept for six hours, and wake no PC.
 setting-backup-keep-daily = Daily backups to keep
-setting-backup-keep-daily-help = All backups of the last two days are kept too.
+setting-backup-keep-daily-help = The hourly backups of the last two days are kept too.
 setting-backup-keep-daily-effect = The next backup deletes older backups that exceed these numbers.
 setting-backup-keep-weekly = Weekly backups to keep
 setting-backup-keep-weekly-help = The last backup of each week.

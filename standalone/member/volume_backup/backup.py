@@ -32,39 +32,54 @@ _INCOMPLETE = 3
 _PREDICTION_ERROR = 2
 
 
+def tree_of(request: Message, cache: Path) -> Tree:
+    """What a backup has of the request's `folder`. The folders in `left_out` are stored empty."""
+    root = os.path.realpath(request["folder"])
+    replaced = (f"{each}/{mounts.WORK}" for each in (root, *mounts.inside(Path(root))))
+    return Tree(root, {*replaced, str(cache)}, {f"{root}/{each}" for each in request["left_out"]})
+
+
+def look(request: Message) -> Message:
+    """The folder's present fingerprint. Writes nothing."""
+    tree = tree_of(request, Path(request["cache"]))
+    return {"fingerprint": tree.scan(processes.mapped_files(), (), only_looks=True).fingerprint()}
+
+
 class Backup:
-    """`request` has the `folder`, and `pause` with the fields of
+    """`request` is as for `tree_of`, and its `pause` has the fields of
     `tasks.backups.volumes.transfer.Pause`.
 
-    The folders in `left_out` are stored empty. The last backup had those in `newly_left_out`.
+    The last backup had the folders in `newly_left_out`. With `must_be_consistent`, a failed pause
+    stores nothing.
     """
 
     def __init__(self, restic: Restic, request: Message, state: Path) -> None:
-        root = os.path.realpath(request["folder"])
-        replaced = (f"{each}/{mounts.WORK}" for each in (root, *mounts.inside(Path(root))))
-        hollow = {f"{root}/{each}" for each in request["left_out"]}
-        self._tree = Tree(root, {*replaced, str(state.parent)}, hollow)
-        newly = (f"{root}/{each}" for each in request["newly_left_out"])
-        trees = (Tree(x, hollow - {x}) for x in newly if os.path.realpath(x) == x)
+        self._tree = tree = tree_of(request, state.parent)
+        newly = (f"{tree.root}/{each}" for each in request["newly_left_out"])
+        trees = (Tree(x, {*tree.hollow} - {x}) for x in newly if os.path.realpath(x) == x)
         self._newly_left_out = sum(each.scan((), ()).size for each in trees)
         self._has_pause_failed = request["has_pause_failed"]
+        self._must_be_consistent = request["must_be_consistent"]
         self._restic, self._relay, self._link = restic, restic.relay, restic.relay.link
         self._pause, self._record = request["pause"], state / "last.json"
         self._parent, self._saved = "", set[int]()
+        self._fingerprint: int | None = None
         self._shown: object = None
         with suppress(OSError, ValueError):
             parent, saved = json.loads(self._record.read_text())
             if parent in self._relay.listing("snapshots"):
                 self._parent, self._saved = parent, set(saved)
+            else:  # it is in the other repository; without a parent, restic would read all files
+                self._parent = self._link.ask("parent")[0]["snapshot"]
             # If this backup fails, the next one must not begin with the pause again.
             self._record.write_text(json.dumps([parent, []]))
 
     def run(self) -> Message:
-        """Return the length of the pause, and a path that changed during the last pass."""
+        """Return the pause's length, and a path that changed in the last pass or a fingerprint."""
         result = self._passes()
         self._relay.commit()
         self._record.write_text(json.dumps([self._parent, list(self._saved)]))
-        return result
+        return result | {"fingerprint": self._fingerprint}
 
     def _passes(self) -> Message:
         scan = self._scan()
@@ -130,6 +145,8 @@ class Backup:
             if error.kind != "pause":
                 raise
             self._relay.discard_held()
+            if self._must_be_consistent:
+                raise
             self._parent, self._saved, self._relay.snapshot = before
             result = {"pause_failure": str(error)}
         self._link.ask("pause", is_over=True)
@@ -162,6 +179,7 @@ class Backup:
     ) -> tuple[str | None, bool]:
         """Run restic; return a path that changed meanwhile, and whether any file was mapped."""
         mapped = scan.mapped.keys() | (scan.versions.keys() & processes.mapped_files())
+        before = fingerprint or scan.fingerprint()
         parent = f"--parent={self._parent}" if self._parent else "--force"
         excluded = [f"--exclude={literal(each)}" for each in self._tree.excluded]
         excluded += [f"--exclude={literal(each)}/*" for each in self._tree.hollow]
@@ -175,6 +193,7 @@ class Backup:
         if code:
             raise Failed(" ".join(errors[-3:]) or f"restic exited with {code}")
         self._parent, self._saved = self._relay.snapshot, set(scan.versions.values())
+        self._fingerprint = None if changed else before
         if fingerprint and not changed:
             self._saved.add(fingerprint)
         return changed, bool(mapped)

@@ -61,11 +61,13 @@ class Tree:
     excluded: Collection[str]
     hollow: Collection[str] = ()
 
-    def scan(self, mapped: Collection[int], saved: Collection[int]) -> Scan:
+    def scan(
+        self, mapped: Collection[int], saved: Collection[int], *, only_looks: bool = False
+    ) -> Scan:
         """Look at every entry. `saved` has the versions that restic will not read again."""
         found = Scan()
         for path, key, seen in self._entries():
-            facts = _touch(path, seen) if key in mapped else seen
+            facts = _touch(path, seen) if key in mapped and not only_looks else seen
             found.versions[key] = version = _version(path, facts)
             found.last_change = max(found.last_change, facts.st_ctime)
             if stat.S_ISREG(facts.st_mode):

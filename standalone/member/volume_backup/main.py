@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from pathlib import Path
 
-from .backup import Backup
+from .backup import Backup, look
 from .link import Failed, Link, Message, receive
 from .mounts import layout
 from .relay import Relay
@@ -31,6 +31,8 @@ def _perform(link: Link, request: Message) -> Message:
     folder = Path(request["folder"]).resolve()
     if request["action"] == "layout":
         return layout(folder)
+    if request["action"] == "look":
+        return look(request)
     if request["action"] == "space":
         return space(folder, request["needed"])
     if request["action"] == "replace":
@@ -38,6 +40,10 @@ def _perform(link: Link, request: Message) -> Message:
             if request["only_adds"]:
                 return add(folder, Path(sys.argv[1]), request["only"])
             return replace(folder, Path(sys.argv[1]), request["only"], request["untouched"])
+    return _with_restic(link, request)
+
+
+def _with_restic(link: Link, request: Message) -> Message:
     ensure_installed(link)
     state = Path(request["state"])
     with _spool(state) as spool:

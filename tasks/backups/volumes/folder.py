@@ -13,6 +13,7 @@ from pathlib import Path
 from typing import IO, Literal
 
 from clients.ssh.client import error_output
+from fleet.applications.compose.left_out import folder_of
 from fleet.backups import interruption
 from fleet.backups.volume_backups import SuspectFolder
 from fleet.base.frozen import Frozen
@@ -94,6 +95,12 @@ class RemoteFolder:
     def space(self, needed: int) -> Space:
         request: Message = {"action": "space", "needed": needed}
         return self.run_restic(request, _no_answers, Space.model_validate)
+
+    def fingerprint(self, left_out: Collection[str]) -> int | None:
+        """Equals that of the last backup if nothing has changed since. None if it is unknown."""
+        request: Message = {"action": "look", "cache": self.cache}
+        request["left_out"] = [*map(folder_of, left_out)]
+        return self.run_restic(request, _no_answers, lambda done: done.get("fingerprint"))
 
     def run_restic[T](self, request: Message, answers: Answers, parse: Callable[[Message], T]) -> T:
         """Run the package `volume_backup` on the machine, answer its questions, and parse its

@@ -61,7 +61,7 @@ join) # PLACE PATH: back a restored folder up also before its application has st
         printf '%s %s\n' "$3" "$4" >>"$MUSTER_JOINED"
     sync -- "$MUSTER_JOINED"
     ;;
-layout | space | restore)
+layout | look | space | restore)
     exec python3 -I -X utf8 -c "$3"
     ;;
 has-folder) # PATH

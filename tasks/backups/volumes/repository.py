@@ -2,6 +2,7 @@
 
 import posixpath
 import re
+import time
 from collections import Counter
 from collections.abc import Callable, Collection, Iterator, Mapping
 from contextlib import ExitStack, contextmanager, suppress
@@ -15,9 +16,9 @@ from clients.volume_backups import VolumeBackups, VolumeRestic
 from fleet.applications import pauses, records
 from fleet.applications.compose.left_out import folder_of
 from fleet.applications.compose.privileges import joined, place_of
-from fleet.applications.records import kept_backups, left_out_of
+from fleet.applications.records import left_out_of
 from fleet.applications.sharing import is_in
-from fleet.backups import schedule, volume_status
+from fleet.backups import frequent, named, schedule, volume_status
 from fleet.backups.choice import best_first
 from fleet.backups.volume_backups import (
     Survey,
@@ -41,6 +42,7 @@ from tasks.backups.volumes.transfer import Pause, Reading, Saving
 
 Progress = Callable[[str], None]
 _UNFINISHED = "muster-volume-unfinished"
+_THINNING_ENDS = 2 * frequent.KEPT  # the daily pruning takes what is left
 _TRY_OLDER = "Try an older backup: muster volume restore VOLUME --only PATH --backup ID"
 _OBSTACLES = {
     "unmounted": (
@@ -80,6 +82,7 @@ class _Result(Frozen):
     pause_seconds: float | None = None
     pause_failure: str = ""
     changed: str | None = None
+    fingerprint: int | None = None
     damaged: tuple[str, ...] = ()
     damaged_count: int = 0
 
@@ -96,13 +99,17 @@ class VolumeRepository(VolumeBackups):
         as_is: bool = False,
         progress: Progress = lambda _: None,
         left_out: Collection[str] | None = None,
+        is_frequent: bool = False,
+        began: float | None = None,
     ) -> VolumeBackup:
         """Store the folder as a new backup, and record that.
 
-        `left_out` are an application's mounts, by default those of its record.
+        `left_out` are an application's mounts, by default those of its record. `began` is the
+        monotonic time at which the preparations began, which count for the backup's cost.
         Raises SuspectFolder if it seems to have lost its data, unless `as_is`. Raises
         OnlyInconsistent after storing a backup that no move or rollback may rely on.
         """
+        began = began or time.monotonic()
         record = partial(volume_status.update, self._settings, volume.id)
         last, own = self._expected(volume), self.own(volume.id)
         if left_out is None:
@@ -120,11 +127,16 @@ class VolumeRepository(VolumeBackups):
                 files,
                 progress,
                 machine=volume.machine,
-                tags=self.tags(volume.id, left_out),
+                tags=self.tags(volume.id, left_out, is_frequent=is_frequent),
                 inspect=partial(self._inspect, volume, Latest() if as_is else last),
                 on_pause=partial(self._announce, pause),
+                newest=partial(self._newest_snapshot, volume),
             )
-            request: dict = {"action": "backup", "pause": pause and pause.model_dump()}
+            allowed = (
+                pause.at_most(frequent.LONGEST_PAUSE_SECONDS) if pause and is_frequent else pause
+            )
+            request: dict = {"action": "backup", "pause": allowed and allowed.model_dump()}
+            request["must_be_consistent"] = is_frequent
             request["has_pause_failed"] = last.inconsistent_backup is not None
             request["left_out"] = [*map(folder_of, left_out)]
             request["newly_left_out"] = [*map(folder_of, {*left_out} - {*last.left_out})]
@@ -140,6 +152,11 @@ class VolumeRepository(VolumeBackups):
             suspicion=None,
             is_interrupted=False,
             interval_from=backup.time,
+            fingerprint=None if backup.is_inconsistent else result.fingerprint,
+            has_frequent_failed=False,
+            # A first backup says nothing about the cost of later ones.
+            seconds=last.saved_at and time.monotonic() - began,
+            added_bytes=last.saved_at and saving.added_bytes,
         )
         if backup.is_inconsistent:
             error = OnlyInconsistent(backup, sanitize(result.pause_failure, 400))
@@ -147,6 +164,7 @@ class VolumeRepository(VolumeBackups):
             raise error
         record(
             saved_at=backup.time,
+            frequent_at=backup.time if is_frequent else last.frequent_at,
             failure=None,
             inconsistent_backup=None,
             pause_limit=pause and pause.seconds,
@@ -344,7 +362,7 @@ class VolumeRepository(VolumeBackups):
         With `keep_unfinished`, an interrupted backup keeps its data, for the next to continue.
         """
         latest, errors = volume_status.read(self._settings), list[BackupFailed]()
-        needed = kept_backups(self._settings.home)
+        needed = named.needed(self._settings)
         # Earlier releases left these behind.
         archives = [each["backup"] for each in self.listed(f"{_UNFINISHED},home:{self.home_id}")]
         for volume_id in {*volume_ids(self._settings), *(each.volume for each in self.archives)}:
@@ -365,6 +383,28 @@ class VolumeRepository(VolumeBackups):
             del self.archives
         if errors:
             raise errors[0]
+
+    def thin(self) -> None:
+        """Delete the expired frequent backups. Their data stays until the next pruning.
+
+        That pruning also reports a repository that refuses.
+        """
+        named.forget_old(self._settings)
+        needed = named.needed(self._settings)
+        for volume_id, last in volume_status.read(self._settings).items():
+            if last.frequent_at and datetime.now(UTC) - last.frequent_at < _THINNING_ENDS:
+                with suppress(BackupFailed):
+                    stored = self.stored_as_files(volume_id)
+                    old = expired(self._settings, stored, None, last.deleted_at)
+                    ids = [each.id for each in old if each.is_frequent and each.id not in needed]
+                    self.own(volume_id).delete(ids, frees_space=False)
+
+    def _newest_snapshot(self, volume: Volume) -> str:
+        stored = (
+            each for each in self.stored_as_files(volume.id) if each.machine == volume.machine
+        )
+        ranked = best_first(stored, datetime.now(UTC))
+        return self.own(volume.id).snapshot_of(ranked[0].id) if ranked else ""
 
     def _expected(self, volume: Volume) -> Latest:
         """The volume's record. One that is lost, or from an earlier release, lacks the size."""
@@ -440,7 +480,7 @@ class VolumeRepository(VolumeBackups):
         """Add the new snapshot, unless it has another time, which could age good ones out."""
         if saving.snapshot:
             for backup in self.examine(volume.id, saving.files, *saving.snapshot):
-                if backup.time in (saving.time, saving.earlier_time):
+                if backup.time in saving.times:
                     saving.files.add(*saving.snapshot)
                     return backup
         return None

@@ -8,7 +8,7 @@ import hashlib
 import json
 import re
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import UTC, datetime
 
 from clients.repository_files.files import Files
@@ -30,6 +30,9 @@ class Pause(Frozen):
     allocations: tuple[str, ...] = ()
     spared: tuple[str, ...] = ()
     jobs: tuple[str, ...] = ()
+
+    def at_most(self, seconds: float) -> Pause:
+        return self.model_copy(update={"seconds": min(self.seconds, seconds)})
 
 
 @dataclass
@@ -70,31 +73,37 @@ class Reading:
 
 @dataclass(kw_only=True)
 class Saving(Reading):
-    """The answers for a backup. `inspect` may refuse the folder; `on_pause` gets `is_over`."""
+    """The answers for a backup. `inspect` may refuse the folder; `on_pause` gets `is_over`.
+
+    `newest` returns the id of the repository's newest snapshot, or nothing.
+    """
 
     machine: str
     tags: str
     inspect: Callable[[Survey], None]
     on_pause: Callable[[bool], None]
+    newest: Callable[[], str]
     survey: Survey | None = None
-    time: datetime | None = None
-    earlier_time: datetime | None = None
-    """That of the pass before the last, which is kept if the pause fails."""
+    times: list[datetime] = field(default_factory=list)
+    """That of each pass. If the pause fails, an earlier pass than the last is kept."""
+    added_bytes: int = 0
     snapshot: tuple[str, bytes] | None = None
     """Its name and content. The caller examines it, and then adds it."""
 
     def _answer(self, request: Message, body: bytes, /) -> tuple[Message, bytes]:
         match request:
-            case {"what": "add", "name": str(name)} if self.time and not self.snapshot:
+            case {"what": "add", "name": str(name)} if self.times and not self.snapshot:
                 self._add(name, body)
             case {"what": "inspect"}:
                 self.survey = Survey.model_validate(request)
                 self.inspect(self.survey)
             case {"what": "options"} if self.survey:
-                self.earlier_time, self.time = self.time, datetime.now(UTC)
+                self.times.append(datetime.now(UTC))
                 tags = f"--tag={self.tags},size:{self.survey.size},files:{self.survey.files}"
-                time = f"--time={self.time:%F %T.%f}"
+                time = f"--time={self.times[-1]:%F %T.%f}"
                 return {"options": [tags, time, f"--host={self.machine}"]}, b""
+            case {"what": "parent"}:
+                return {"snapshot": self.newest()}, b""
             case {"what": "pause", "is_over": bool(is_over)}:
                 self._state = "" if is_over else "its jobs are paused"
                 self.on_pause(is_over)
@@ -107,6 +116,7 @@ class Saving(Reading):
         is_intact = digest == hashlib.sha256(content).hexdigest()
         if kind not in {"data", "index", "snapshots"} or not is_intact:
             raise ValueError(f"adding {name[:100]!r} with this content is not allowed")
+        self.added_bytes += len(content)
         if kind == "snapshots":
             self.snapshot = name, content
         else:

@@ -212,7 +212,7 @@ def test_too_short_a_pause_leaves_a_backup_that_is_marked_inconsistent(task, tmp
 
 def test_an_inconsistent_backup_is_no_rollback_point(task, monkeypatch) -> None:
     """An application's update takes `Outcome.backup`. Nomad's jobs are a fake."""
-    monkeypatch.setattr(save_volumes, "_save", lambda *_: task.save(Pause(seconds=0.001)))
+    monkeypatch.setattr(save_volumes, "save_with_jobs", lambda *_: task.save(Pause(seconds=0.001)))
     jobs = Mock(settings=task.settings, volume=task.volume, fleet=[task.folder(task.data).machine])
     outcome = save_volumes._attempt(VolumeRepository(task.settings), jobs, work.quietly)
     assert outcome.backup is None

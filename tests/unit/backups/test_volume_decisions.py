@@ -129,7 +129,9 @@ def test_writers_are_paused_unless_they_opt_out():
 )
 def test_a_member_can_only_read_and_add_in_its_volumes_repository(tmp_path, asked):
     files, snapshot = FolderFiles(tmp_path), {"what": "add", "name": f"snapshots/{DIGEST}"}
-    saving = Saving(files, str, machine="a", tags="", inspect=str, on_pause=str, time=NOW)
+    saving = Saving(
+        files, str, machine="a", tags="", inspect=str, on_pause=str, newest=str, times=[NOW]
+    )
     with pytest.raises(ValueError, match="not allowed"):
         saving(asked, b"x")
     saving(snapshot, b"x")

@@ -18,6 +18,7 @@ class BackupSettings(BaseModel, defer_build=True):
     backup_time: Annotated[str | None, Editable("backup", "time")] = None
     backup_interval_hours: Annotated[int, Editable("backup", "choice", _BACKUP_INTERVALS)] = 1
     backup_adaptive: Annotated[bool, Editable("backup", "flag")] = True
+    backup_frequent: Annotated[bool, Editable("backup", "flag")] = True
     backup_keep_daily: Annotated[int, Editable("backup")] = Field(default=14, ge=1, le=1000)
     backup_keep_weekly: Annotated[int, Editable("backup")] = Field(default=8, ge=0, le=1000)
     backup_keep_monthly: Annotated[int, Editable("backup")] = Field(default=12, ge=0, le=1000)

@@ -155,6 +155,18 @@ deployments:
     tags: [internal]
     work_pool: *provisioning
 
+  - name: keep-standby
+    entrypoint: flows.keep_standby.keep_standby
+    description: Make a machine the standby control node, or refresh its copy.
+    tags: [internal]
+    work_pool: *provisioning
+
+  - name: remove-standby
+    entrypoint: flows.keep_standby.remove_standby
+    description: Go on without a standby, and delete its copy.
+    tags: [internal]
+    work_pool: *provisioning
+
   - name: backup-volume
     entrypoint: flows.backup_volume.backup_volume
     description: Back up one host volume.

@@ -2,7 +2,7 @@
 
 import asyncio
 import logging
-from collections.abc import AsyncIterator, Callable, Mapping, Sequence
+from collections.abc import AsyncIterator, Awaitable, Callable, Mapping, Sequence
 from contextlib import AsyncExitStack, asynccontextmanager
 from datetime import datetime
 from functools import partial
@@ -14,7 +14,7 @@ from agent_app.approvals.policy_file import PolicyFile
 from agent_app.approvals.queue import ApprovalQueue
 from agent_app.approvals.runner import ApprovalRunner
 from agent_app.approvals.tool import Tool
-from agent_app.background import cancel_denied_schedules, repeating, report_approvals
+from agent_app.background import cancel_denied_schedules, repeating, report_approvals, unless_replaced
 from agent_app.conversation.briefing import Briefer
 from agent_app.conversation.conversations import Conversations
 from agent_app.conversation.dialogue.planner import Dialogue
@@ -107,6 +107,7 @@ from clients.muster_api import MusterApi
 from clients.prefect.client import AsyncPrefect
 from fleet.applications import job_files
 from fleet.cluster.jobs import names as job_names
+from fleet.home import active
 from fleet.home.keys import Forbidden
 from fleet.home.settings import Settings
 from fleet.machines.records import Machine
@@ -336,9 +337,9 @@ async def _start(stack: AsyncExitStack, services: Services, follow_ups: FollowUp
             return await ringer.dismiss(caller)
 
     services.conversations.dismiss = lambda turn: dismiss(turn.caller)
-    await stack.enter_async_context(repeating(ringer.ring, 1))
-    await stack.enter_async_context(repeating(ringer.send_notifications, 1))
-    await stack.enter_async_context(repeating(ringer.notify_people, 1))
+
+    for job in (ringer.ring, ringer.send_notifications, ringer.notify_people):
+        await stack.enter_async_context(repeating(partial(unless_replaced, settings, job), 1))
     await stack.enter_async_context(repeating(Calendars(settings).refresh, 10))
     planner = services.pipelines.understanding.planner
     await stack.enter_async_context(repeating(planner.read_ahead, 2))

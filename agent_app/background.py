@@ -17,6 +17,8 @@ from catalogue.requests import arguments_of
 from clients.prefect.responses import Schedule
 from fleet.base.messages import translate
 from fleet.base.processes.async_tasks import cancel_all
+from fleet.home import active
+from fleet.home.settings import Settings
 from standalone.base.errors import MusterError
 
 log = logging.getLogger(__name__)
@@ -41,6 +43,12 @@ async def repeating(job: Callable[[], Awaitable[None]], seconds: float) -> Async
         yield
     finally:
         await cancel_all(task)
+
+
+async def unless_replaced(settings: Settings, job: Callable[[], Awaitable[None]]) -> None:
+    """Skip a job that another Muster may be doing too."""
+    if active.may_speak(settings):
+        await job()
 
 
 async def report_approvals(services: Services, reported: set[str]) -> None:

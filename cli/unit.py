@@ -14,6 +14,7 @@ from clients.http_check import answers
 from fleet.backups.contents import refuse_unfinished_restore
 from fleet.base.processes.marked import with_words
 from fleet.base.processes.stall_timeout import activity_of
+from fleet.home import control_node
 from fleet.home.pki.authority import authority_of, ensure, server_names
 from fleet.home.pki.page import ensure_page
 from fleet.home.settings import Settings, load_settings
@@ -98,6 +99,9 @@ def main(arguments: list[str]) -> int:
     name = arguments[0] if arguments else ""
     try:
         refuse_unfinished_restore(settings)
+        if name == "agent" and (control_node.SUPERSEDED.exists() or control_node.STANDBY.exists()):
+            # Nomad may still have its job, and it would accept keys that were revoked since.
+            raise SetupFailed("Another computer is the control node.")
         if name in _WORK:
             _WORK[name](settings)
         else:

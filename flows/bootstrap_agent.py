@@ -1,7 +1,6 @@
 """Run a control node's agent and its language model as jobs of its cluster."""
 
 import getpass
-import hashlib
 from contextlib import suppress
 
 import psutil
@@ -9,10 +8,9 @@ from prefect.logging import get_run_logger
 
 from clients.cluster.nomad_jobs import Jobs
 from clients.errors import NotFound
-from fleet.cluster import servers
+from fleet.cluster import servers, standby
 from fleet.cluster.jobs import templates
 from fleet.home import control_node
-from fleet.home.configuration.files import config_file
 from fleet.home.settings import Settings
 from fleet.machines.own_computer import own_member
 from fleet.machines.records import Machine
@@ -24,7 +22,6 @@ from flows.steps.cluster.join import play
 from flows.steps.models.better_model import offer_better_model
 from flows.steps.models.bootstrap_model import serve_model
 from standalone.base.errors import InvalidRequest, MusterError
-from standalone.base.product import PRODUCT
 from tasks.base.retry import Log
 from tasks.cluster.deployment import deploy
 from tasks.models import speech_files
@@ -51,6 +48,8 @@ def bootstrap_agent() -> str:
         )
     label_run([here.name])  # so that a later success resolves this run's entry in TODO.md
     with machines_held(run, [here], log):
+        if standby.last_takeover(run.settings):  # as a standby, it offered its folders to no job
+            play("cluster.yaml", [here], "nomad")
         agent = run_agent(run, here, log)
     model = serve_model(run, here, log)
     offer_better_model(run, log)
@@ -87,7 +86,7 @@ def _variables(settings: Settings, here: Machine) -> dict[str, object]:
         "port": settings.agent_port,
         "folders": control_node.folders(settings),
         "user": getpass.getuser(),
-        "version": _version(),
+        "version": control_node.stamp(),
         "memory": agent_memory(voice=settings.voice, total=psutil.virtual_memory().total),
         "models_folder": str(speech_files.copy_to_cache(settings) or ""),
     }
@@ -96,11 +95,3 @@ def _variables(settings: Settings, here: Machine) -> dict[str, object]:
 def agent_memory(*, voice: bool, total: int) -> int:
     """The job's memory limit in MB, on a machine with `total` bytes. Pure."""
     return max(_MEMORY, min(_MEMORY_WITH_VOICE if voice else 0, (total >> 20) // 2))
-
-
-def _version() -> str:
-    """Return a fingerprint of Muster's code, settings and policy."""
-    files = (PRODUCT / ".checkout.tar", config_file(control_node.SETTINGS))
-    files += (control_node.SITE / "policy.yaml",)
-    seen = [str(file.stat().st_mtime_ns) for file in files if file.exists()]
-    return hashlib.sha256(" ".join(seen).encode()).hexdigest()[:12]

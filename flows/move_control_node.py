@@ -13,10 +13,10 @@ from flows.run_playbook import MachineName, resolve_limit
 from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import Run, current_run, label_run, machines_held
 from flows.runtime.step import run_step
+from flows.steps.control_node import prepare
 from standalone.base import locks, progress
 from standalone.base.errors import DeadlineExceeded
 from tasks.base.retry import Log
-from tasks.home.move import contents, switch
 from tasks.home.move.target import Target
 from tasks.machines import ssh
 
@@ -41,9 +41,7 @@ def move_control_node(machine: MachineName) -> str:
         with machines_held(run, [chosen], log):
             ssh.pin_host_keys(settings, chosen)
             run_step("check the machine", partial(check_move, settings, chosen))
-            run_step("install Muster", partial(_install, target), retry=True)
-            copy = partial(switch.copy_large_folders, target)
-            run_step("copy boot files and models", copy, retry=True)
+            prepare(target)
         run_step("wait for other work", partial(_wait_until_idle, run, log))
         control_node_move.write(
             settings, control_node_move.Move(machine=chosen, run=run.id), "prepared"
@@ -55,11 +53,6 @@ def move_control_node(machine: MachineName) -> str:
     )
     log.info(told)
     return told
-
-
-def _install(target: Target) -> None:
-    files = contents.installation(target.settings, target.machine)
-    target.install(files, contents.fingerprint(files))
 
 
 def _wait_until_idle(run: Run, log: Log) -> None:

@@ -1,4 +1,4 @@
-"""`python -m monitor.fence ask|verdict|failed`: whether a control node may run jobs and DHCP.
+"""`python -m monitor.fence STEP`: whether a control node may run jobs and DHCP.
 
 The unit muster-successor asks the machines at boot. The unit muster-fence acts on the verdict.
 """
@@ -12,9 +12,11 @@ from typing import Literal
 from clients.ssh import fencing
 from fleet.backups.contents import unfinished_restore
 from fleet.base.messages import translate
+from fleet.base.processes.marked import end_leftovers
 from fleet.home import active, control_node
 from fleet.home.active import Standing, Term
 from fleet.home.settings import Settings, load_settings
+from fleet.machines.records import Machine
 from standalone.base.errors import MusterError
 
 _ASK_SECONDS = 15.0
@@ -39,12 +41,14 @@ async def ask(settings: Settings, seconds: float = _ASK_SECONDS) -> None:
     # Imported here, because SQLAlchemy would delay each verdict.
     from fleet.machines.registry import machines  # noqa: PLC0415
     from fleet.machines.registry.database import open_registry  # noqa: PLC0415
+    from monitor import cut_off  # noqa: PLC0415
 
     settings = settings.model_copy(update={"connect_timeout": _CONNECT_SECONDS})
+    fleet = list[Machine]()
 
     async def is_answered() -> bool:
         with closing(open_registry(settings.registry_url)) as registry, registry.read() as session:
-            fleet = machines.listing(session)
+            fleet[:] = machines.listing(session)
         own = control_node.addresses()
         others = [each for each in fleet if each.can_be_managed and each.address not in own]
         return not others or await fencing.ask_all(settings, others)
@@ -56,6 +60,9 @@ async def ask(settings: Settings, seconds: float = _ASK_SECONDS) -> None:
                     if await is_answered():
                         return
                 await asyncio.sleep(2)
+    # Its standby may have taken over while this computer was off.
+    if await asyncio.to_thread(cut_off.gives_way, settings, fleet):
+        active.set_cut_off(settings, is_cut_off=True)
 
 
 def report_failure(settings: Settings, parts: str) -> None:
@@ -77,6 +84,8 @@ def main(arguments: list[str]) -> None:
         return
     if arguments == ["ask"]:
         asyncio.run(ask(settings))
+    elif arguments == ["leftovers"]:  # flow runs, and the agent's Nomad job
+        end_leftovers(settings.home)
     elif arguments[:1] == ["failed"]:
         report_failure(settings, arguments[1])
     else:

@@ -18,6 +18,7 @@ from clients.ssh import client as ssh
 from fleet.base.host.addresses import is_real
 from fleet.base.messages import translate
 from fleet.base.processes.worker_thread import WorkerThread
+from fleet.cluster import standby
 from fleet.cluster.servers import is_server
 from fleet.home import control_node
 from fleet.home.settings import Settings
@@ -80,6 +81,7 @@ class Watcher(WorkerThread):
             fleet = machines.listing(session, retired=True)
         own = own_machine([each for each in fleet if each.can_be_managed])
         addresses = control_node.addresses()
+        is_wanted = is_wanted and not standby.chosen(settings, fleet)  # a standby reports it itself
         others = [m for m in fleet if is_wanted and m != own and m.address not in addresses]
         chosen = choose(others, recorded(settings), settings.lab_subnet)
         self._record(chosen)
@@ -117,7 +119,7 @@ class Watcher(WorkerThread):
         language = delivery.language(self._settings)
         words = {"host": socket.gethostname(), "member": member.name}
         return {
-            "host": _address_towards(member.address or ""),
+            "host": address_towards(member.address or ""),
             "port": (own and login(self._settings, own).port) or 22,
             "urls": delivery.urls_by_recipient(self._settings),
             "title": translate("watcher-title", language, **words),
@@ -152,7 +154,7 @@ class Watcher(WorkerThread):
                 logger.exception("calling the watcher failed and will be retried")
 
 
-def _address_towards(address: str) -> str:
+def address_towards(address: str) -> str:
     """This computer's address on the route to another. Sends nothing."""
     family = socket.AF_INET6 if ":" in address else socket.AF_INET
     with socket.socket(family, socket.SOCK_DGRAM) as probe:

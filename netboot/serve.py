@@ -31,6 +31,7 @@ from monitor.address_watch import AddressWatch
 from monitor.application_watch import ApplicationWatch
 from monitor.cluster_watch import ClusterWatch
 from monitor.collector import Collector
+from monitor.cut_off import CutOffWatch
 from monitor.frequent_backups import FrequentBackups
 from monitor.heartbeat import Heartbeat
 from monitor.keep_awake import KeepAwake
@@ -40,6 +41,7 @@ from monitor.power_manager import PowerManager
 from monitor.runner_watch import RunnerWatch
 from monitor.self_watch import SelfWatch
 from monitor.settings_watch import SettingsWatch
+from monitor.standby_feed import StandbyFeed
 from monitor.term_watch import StandingWatch, TermAnnouncer
 from monitor.watcher import Watcher
 from netboot.app import create_app
@@ -117,9 +119,11 @@ def run(settings: Settings) -> None:
         restart = partial(setattr, server, "should_exit", True)
         if serves_lan(settings):
             threads.append(Presence(settings, orchestrator, restart))
+        threads.append(feed := StandbyFeed(settings, registry, orchestrator))
         threads += _reporters(settings, registry, notifier, threads)
         standing = StandingWatch(settings, restart, is_active=is_active)
-        for thread in (*threads, standing) if is_active else (standing,):
+        always = (standing, CutOffWatch(settings, registry, feed))
+        for thread in (*threads, *always) if is_active else always:
             thread.start()
             opened.callback(thread.stop)
         tune_interpreter()

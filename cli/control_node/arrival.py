@@ -25,6 +25,10 @@ def load(old_host: str) -> None:
     arrival.load(old_host, shown_steps(as_json=False))
 
 
+def adopt() -> None:
+    arrival.adopt(shown_steps(as_json=False))
+
+
 def finish() -> None:
     arrival.finish(recovery.frontend, _follow_addresses)
 
@@ -36,8 +40,9 @@ def _follow_addresses(settings: Settings, step: Steps) -> None:
 
 
 if __name__ == "__main__":
+    steps = {each.__name__: each for each in (install, load, adopt, arrival.commit, finish)}
     try:
-        {"install": install, "load": load, "finish": finish}[sys.argv[1]](*sys.argv[2:])
+        steps[sys.argv[1]](*sys.argv[2:])
     except MusterError as error:
         # The owner reads this on the old computer, where a restore would undo the move.
         print_failure(error.detail, _REPEAT if isinstance(error, BackupFailed) else error.remedy)

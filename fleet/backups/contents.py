@@ -25,6 +25,8 @@ from standalone.base.errors import BackupFailed
 from standalone.base.product import PRODUCT
 
 MANIFEST = "manifest.json"
+FORGOTTEN = ("journal",)
+"""The agent's tables that no copy has: what it was told to forget stays there for a day."""
 # A backup leaves these out of the home, and a restore leaves them in place.
 NOT_SAVED = {
     pattern: each.holds
@@ -109,10 +111,12 @@ def is_saved(name: Path) -> bool:
     return declared is None or declared.kind.is_saved
 
 
-def home_entries(settings: Settings, skip: Collection[Path]) -> Iterator[tuple[Path, Path]]:
+def home_entries(
+    settings: Settings, skip: Collection[Path], is_wanted: Callable[[Path], bool] = is_saved
+) -> Iterator[tuple[Path, Path]]:
     """Yield (name, source) for all that is saved of the home, except the real paths in `skip`."""
     home = settings.home.resolve()
-    yield from _walk(home, Path(), is_saved, {*skip, settings.cache_dir.resolve()}, _UNTRUSTED)
+    yield from _walk(home, Path(), is_wanted, {*skip, settings.cache_dir.resolve()}, _UNTRUSTED)
     yield from _existing(home, SAVED_ANYWAY)
 
 

@@ -84,6 +84,10 @@ def publish(settings: Settings, state: Freshness) -> None:
     atomic_write(_freshness_path(settings), state.model_dump_json())
 
 
+def forget_freshness(settings: Settings) -> None:
+    _freshness_path(settings).unlink(missing_ok=True)
+
+
 def last_takeover(settings: Settings) -> Takeover | None:
     return read_or_warn(settings.home, settings.home / TAKEOVER, Takeover)
 

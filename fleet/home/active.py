@@ -44,16 +44,20 @@ class Term(Frozen):
 
 
 class Standing(Frozen):
-    """A home's own term, and the one that has replaced it."""
+    """A home's own term, and the one that has replaced it.
+
+    `is_cut_off`: it reaches nobody, so its standby may have replaced it.
+    """
 
     term: Term = Term()
     successor: Term | None = None
     is_trial: bool = False
+    is_cut_off: bool = False
     is_damaged: bool = Field(default=False, exclude=True)
 
     @property
     def is_active(self) -> bool:
-        return self.successor is None and not (self.is_trial or self.is_damaged)
+        return self.successor is None and not (self.is_trial or self.is_damaged or self.is_cut_off)
 
     def after(self, seen: Term, holder: str) -> Standing:
         """The standing of the home `holder` once it has seen a term. Pure."""
@@ -64,9 +68,11 @@ class Standing(Frozen):
 
     def reason(self) -> tuple[str, dict[str, str]]:
         """Why the home is not active: the kind of its condition, and the messages' values."""
-        if self.successor is None:
-            return "term_damaged" if self.is_damaged else "trial_copy", {}
-        return "stepped_down", {"host": self.successor.host, "url": self.successor.url or "none"}
+        if successor := self.successor:
+            return "stepped_down", {"host": successor.host, "url": successor.url or "none"}
+        if self.is_cut_off:
+            return "cut_off", {}
+        return "term_damaged" if self.is_damaged else "trial_copy", {}
 
 
 def read(settings: Settings) -> Standing:
@@ -103,6 +109,18 @@ def take_over(settings: Settings) -> None:
     """Make this home active, in a new term. The fleet learns of it once Muster runs."""
     with _locked(settings):
         write(settings.home, Standing(term=next_term(settings)))
+
+
+def set_cut_off(settings: Settings, *, is_cut_off: bool) -> None:
+    with _locked(settings):
+        if not (standing := read(settings)).is_damaged:
+            write(settings.home, standing.model_copy(update={"is_cut_off": is_cut_off}))
+
+
+def may_speak(settings: Settings) -> bool:
+    """Whether rooms may listen and reminders ring: not while another Muster may do the same."""
+    standing = read(settings)
+    return standing.is_active or standing.is_damaged
 
 
 def observe(settings: Settings, seen: Term) -> Standing:

@@ -1,6 +1,8 @@
 """Whether this computer is a control node, made by the role `provisioning_api`."""
 
+import hashlib
 import os
+import socket
 from pathlib import Path
 
 from fleet.base.host.addresses import own_addresses
@@ -13,7 +15,9 @@ SITE = SETTINGS.with_name("site")
 OWNER_SETTINGS = SITE / "muster.toml"
 """Missing on a control node that another computer's playbook manages."""
 STANDBY = SETTINGS.with_name("standby")
-"""While this file exists, the services do not start: a move or a restore is unfinished."""
+"""While this file exists, the services do not start: on a standby, and in a move or a restore."""
+SUPERSEDED = SETTINGS.with_name("superseded")
+"""Exists on a former control node that its successor keeps as a member."""
 BACKUPS = Path("/usr/local/lib/muster/backups")
 """The role's link to the folder for the local backup repository."""
 _UNITS = Path("/etc/systemd/system")
@@ -54,3 +58,15 @@ def folders(settings: Settings) -> dict[str, str]:
         "home": str(settings.home),
         "cache": str(settings.cache_dir),
     }
+
+
+def name() -> str:
+    """This computer's name as a machine."""
+    return socket.gethostname().partition(".")[0].lower()
+
+
+def stamp() -> str:
+    """Changes with Muster's code, settings and policy, also at a rollback."""
+    files = (PRODUCT / ".checkout.tar", SETTINGS, SITE / "policy.yaml")
+    seen = [str(file.stat().st_mtime_ns) for file in files if file.exists()]
+    return hashlib.sha256(" ".join(seen).encode()).hexdigest()[:12]

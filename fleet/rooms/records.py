@@ -9,7 +9,7 @@ from typing import Annotated, Literal
 from pydantic import Field, TypeAdapter
 
 from fleet.base.frozen import Frozen
-from fleet.home import backup_wanted
+from fleet.home import active, backup_wanted
 from fleet.home.room_rights import FILE, RoomRights
 from fleet.home.settings import Settings
 from fleet.home.state.reading import read_json, read_or_warn
@@ -117,16 +117,28 @@ def limit_to(path: Path, later: str) -> None:
         atomic_write(path, _ROOMS.dump_json(limited, indent=2))
 
 
+def leave_behind(home: Path, machine_id: str) -> None:
+    """Tie the rooms of Muster's own computer to that machine, or another microphone would open."""
+    stored = read_or_warn(home, home / FILE, list[Room]) or ()
+    if any(room.machine is None for room in stored):
+        tied = [room.model_copy(update={"machine": room.machine or machine_id}) for room in stored]
+        atomic_write(home / FILE, _ROOMS.dump_json(tied, indent=2))
+
+
 def trial_lock(settings: Settings, name: str) -> Path:
     """The lock that a test of the room's cards holds. A crash ends it, unlike a mute."""
     return settings.locks_dir / f"room-test-{name}.lock"
 
 
 def in_effect(settings: Settings) -> dict[str, Room]:
-    """The rooms as the service runs them: one that is being tested is muted. Raises DamagedFile."""
+    """The rooms as the service runs them. Raises DamagedFile.
+
+    One that is being tested is muted, and so are all while another Muster may serve them.
+    """
+    is_silent = not active.may_speak(settings)
     return {
         name: room.model_copy(update={"muted": True})
-        if is_held(trial_lock(settings, name))
+        if is_silent or is_held(trial_lock(settings, name))
         else room
         for name, room in read(settings).items()
     }

@@ -76,24 +76,24 @@ def check(top: Path) -> None:
     with _locked(folder := top / _FOLDER):
         order = json.loads((folder / "order.json").read_text())
         missed, answered = _read(top / _COUNTS) or (0, 0)
-        is_alive = (answered or missed >= _USUAL_SILENCE) and _answers(order["host"], order["port"])
+        is_alive = (answered or missed >= _USUAL_SILENCE) and answers(order["host"], order["port"])
         missed, answered = (0, answered + 1) if is_alive else (missed + 1, answered)
         _write(top / _COUNTS, json.dumps([missed, answered]))
         late = missed - MINUTES
         if answered >= _ABANDONED_MINUTES:
             _remove(top)
         elif late >= 0 and (late < _QUICK_TRIES or late % _RETRY_MINUTES == 0):
-            _notify(order, folder / "sent")
+            notify(order, folder / "sent")
 
 
-def _answers(host: str, port: int) -> bool:
+def answers(host: str, port: int) -> bool:
     """A frozen system may still accept connections, but sends no greeting."""
     with suppress(OSError), socket.create_connection((host, port), timeout=10) as connection:
         return bool(connection.recv(256))
     return False
 
 
-def _notify(order: dict[str, Any], record: Path) -> None:
+def notify(order: dict[str, Any], record: Path) -> None:
     sent = _read(record)
     for number, url in enumerate(order["urls"], 1):
         if number not in sent:

@@ -11,6 +11,7 @@ from collections.abc import Callable
 from contextlib import suppress
 from pathlib import Path
 
+from clients import sqlite
 from clients.restic import Restic, Snapshot
 from fleet.backups import status
 from fleet.backups.contents import Manifest
@@ -24,7 +25,6 @@ from fleet.machines import owner_keys
 from fleet.rooms import records as rooms
 from standalone.base.atomic_files import atomic_write
 from standalone.base.errors import BackupFailed, SetupFailed
-from tasks.backups import sqlite
 
 _SSH_KEY = Path("keys/operator_ed25519")
 _OWNERS_SSH_KEYS, _SETTINGS = "home" / OWNER_KEYS, Path("site/muster.toml")

@@ -17,6 +17,7 @@ from sqlalchemy import NullPool, create_engine
 from sqlalchemy.exc import SQLAlchemyError
 from sqlalchemy.orm import Session
 
+from clients import sqlite
 from fleet.backups import contents
 from fleet.backups.repository import repository_of
 from fleet.home.audit_spool import DEFERRED, AuditSpool, Spooled
@@ -29,7 +30,7 @@ from fleet.rooms import records as rooms
 from standalone.base.atomic_files import sync_paths
 from standalone.base.errors import BackupFailed
 from standalone.updater.files import mirror, remove
-from tasks.backups import access, postgresql, sqlite
+from tasks.backups import access, postgresql
 from tasks.backups.databases import Database, after_restore, copy_path, databases_of, verify
 
 # In a copy whose own version carries changes over. It knows best what it can read.

@@ -18,12 +18,13 @@ import psycopg
 from psycopg.sql import SQL, Identifier, Literal
 from sqlalchemy import URL
 
+from clients import sqlite
 from fleet.machines.registry.database import open_registry
 from standalone.base.errors import BackupFailed
 from standalone.base.failure_output import cause_in
 from standalone.base.programs import captured
 from standalone.base.redaction import Redactor
-from tasks.backups import postgresql, sqlite
+from tasks.backups import postgresql
 from tasks.backups.databases import Database
 
 _SECONDS = 3600

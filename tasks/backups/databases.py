@@ -6,10 +6,11 @@ from pathlib import Path
 
 from sqlalchemy import URL, make_url
 
-from fleet.backups.contents import Engine
+from clients import sqlite
+from fleet.backups.contents import FORGOTTEN, Engine
 from fleet.home.settings import Settings
 from standalone.base.errors import BackupFailed
-from tasks.backups import postgresql, sqlite
+from tasks.backups import postgresql
 
 
 @dataclass(frozen=True)
@@ -39,8 +40,7 @@ class Database:
         copy = copy_path(backup, self.name, self.engine)
         copy.parent.mkdir(parents=True, exist_ok=True)
         if self.files:
-            # What the agent was told to forget stays in its journal for a day, and nowhere else.
-            sqlite.dump(self.files[-1], copy, without=["journal"] if self.name == "agent" else [])
+            sqlite.dump(self.files[-1], copy, without=FORGOTTEN if self.name == "agent" else ())
         else:
             postgresql.dump(self.url, copy)
 
@@ -94,6 +94,12 @@ def after_restore(database: Database, now: datetime) -> list[str]:
     statements = {
         "registry": [
             "UPDATE grants SET revoked_at = :now WHERE claimed_at IS NULL AND revoked_at IS NULL"
+        ],
+        # Without their arguments, which may hold a secret that only the agent could mask.
+        "agent": [
+            "UPDATE approvals SET state = 'void', arguments = '{}', result = "
+            "'Muster has gone back to an earlier state, so it may have run. Look before you ask "
+            "again.' WHERE state IN ('open', 'approved', 'running')"
         ],
         "prefect": [
             "DELETE FROM flow_run WHERE state_type IN ('PENDING', 'RUNNING', 'CANCELLING') "

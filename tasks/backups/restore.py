@@ -17,6 +17,7 @@ from pathlib import Path
 
 from pydantic import Field
 
+from clients import sqlite
 from clients.restic import Snapshot
 from fleet.backups import contents, kit_copy, local, page_restore, recovery, status
 from fleet.backups.contents import Manifest
@@ -27,7 +28,7 @@ from fleet.home.privileges import as_root
 from fleet.home.settings import Settings
 from standalone.base.atomic_files import atomic_write
 from standalone.base.errors import BackupFailed
-from tasks.backups import access, convert, postgresql, sqlite, work
+from tasks.backups import access, convert, postgresql, work
 from tasks.backups.databases import Database, after_restore, copy_path, databases_of
 from tasks.backups.fetch import InFolder, InRepository
 from tasks.backups.local import retire_kit
@@ -84,11 +85,12 @@ def restore(
         check_fit(settings, manifest)
         if check:
             check(folder)
-        newest = _newest_access(source)
+        newest, is_latest = _newest_access(source), isinstance(source, InFolder)
         _stop_writers(settings, held, stopped, step)
         with step("prepare the new state"):
             _prepare_databases(settings, manifest, folder)
-            _keep_withdrawals(settings, backup, manifest, folder, newest)
+            # What a move or a standby brings is the latest state, whatever an earlier attempt left.
+            _keep_withdrawals(settings, backup, manifest, folder, newest, is_latest=is_latest)
             if source.repository:
                 _continue_backups(settings, source.repository, backup, folder)
             term = active.next_term(settings, after=manifest.term or 0)
@@ -160,11 +162,13 @@ def _keep_withdrawals(
     manifest: Manifest,
     folder: Path,
     newest: dict[Path, str] | None,
+    *,
+    is_latest: bool,
 ) -> None:
     """Keep the revocations, mutes and sign-outs that came after the backup."""
     sessions = None
     access.limit(folder, newest or {})
-    if access.is_later_state(settings, backup, manifest, folder / "home"):
+    if not is_latest and access.is_later_state(settings, backup, manifest, folder / "home"):
         access.limit(folder, access.present_access(settings))
         sessions = access.sessions_in(settings.agent_dir / "agent.db")
     if sessions is None and newest is not None:  # any of them may have signed out since

@@ -128,6 +128,10 @@ __provisioning_api_unwanted_units: >-
      + ([] if __provisioning_api_has_expert | bool else ['expert']) }}
 __provisioning_api_wanted_units: >-
   {{ __provisioning_api_units | rejectattr('name', 'in', __provisioning_api_unwanted_units) }}
+# What a former control node stops once it is a member.
+__provisioning_api_services: >-
+  {{ __provisioning_api_wanted_units | map(attribute='name') | reject('equalto', 'prepare')
+     | map('regex_replace', '^(.*)$', 'muster-\1.service') | list }}
 
 # The cards of the page and of the PCs. A machine without a default route has only the second.
 __provisioning_api_lan_addresses:

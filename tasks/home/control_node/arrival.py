@@ -1,7 +1,8 @@
-"""A move's steps on the new control node, as root.
+"""The steps of a move or a takeover on the new control node, as root.
 
 `install` and `load` leave it on standby. After the commit, systemd runs `finish` until it succeeds,
-also after a power cut. tasks/home/move/target.sh is the other half.
+also after a power cut. A move drives them through tasks/home/move/target.sh, and a standby through
+standalone/standby/watch.py.
 """
 
 import shutil
@@ -17,9 +18,17 @@ from fleet.home.settings import Settings, load_settings
 from standalone.base.atomic_files import atomic_write
 from tasks.backups import restore, work
 from tasks.backups.fetch import InFolder
-from tasks.home.control_node import cards, computer, membership, predecessor, recovery, units
+from tasks.home.control_node import (
+    cards,
+    computer,
+    membership,
+    predecessor,
+    recovery,
+    takeover,
+    units,
+)
 from tasks.home.control_node.install import Frontend, take_over
-from tasks.home.control_node.install_plan import HOME, PRODUCT
+from tasks.home.control_node.install_plan import HOME, PRODUCT, Use
 from tasks.home.control_node.network_choice import Wish
 from tasks.home.move.contents import REQUEST, Request
 
@@ -58,7 +67,11 @@ def install(frontend: Frontend) -> None:
     settings, site = load_settings(), computer.site_folder()
     names = {str(each.ip): card.name for card in cards.read_cards() for each in card.addresses}
     wish = Wish(card=names.get(request.address), mode="beside-router")
-    take_over(settings, site, predecessor.of_move(request), wish, frontend)
+    # An owner who signs in at the screen would otherwise be locked out.
+    use = Use(console=True if request.has_console and not computer.has_desktop() else None)
+    take_over(settings, site, predecessor.of_move(request), wish, frontend, use)
+    if request.is_standby:
+        takeover.start_watch()
 
 
 def load(old_host: str, step: work.Steps) -> None:
@@ -76,6 +89,16 @@ def load(old_host: str, step: work.Steps) -> None:
     restore.restore(settings, source, stopped, step, membership.check_cluster_fits)
 
 
+def adopt(step: work.Steps) -> None:
+    """Load the standby's own copy."""
+    load(takeover.unpack(_WORK / "state"), step)
+    takeover.note_loaded()
+
+
+def commit() -> None:
+    takeover.commit(_UNIT.name)
+
+
 def finish(
     frontend_for: Callable[[Settings], recovery.Frontend],
     follow_addresses: Callable[[Settings, work.Steps], None],
@@ -85,8 +108,11 @@ def finish(
     settings = load_settings()
     frontend = frontend_for(settings)
     with work.locked(settings):
-        if done := restore.Restored.from_file(recovery_record.record(settings)):
+        if takeover.is_unfinished():
+            takeover.finish(settings, frontend.step)
+        elif done := restore.Restored.from_file(recovery_record.record(settings)):
             recovery.finish(settings, done, frontend)
+    takeover.forget()
     follow_addresses(settings, frontend.step)
     with privileges.as_root():
         units.systemctl("disable", "--no-reload", _UNIT.name)

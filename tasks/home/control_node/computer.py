@@ -23,6 +23,10 @@ _PEOPLE = range(1000, 60000)
 _ROLES_MARK = "# Made by Muster's role"
 
 
+def has_desktop() -> bool:
+    return Path("/etc/systemd/system/display-manager.service").exists()
+
+
 def site_folder() -> Path:
     """The site for the inventory. Not /etc/muster itself, which will hold secrets."""
     site = find_site(os.environ.get("MUSTER_SITE"))
@@ -61,7 +65,7 @@ def observe(settings: Settings, site: Path, up_pid: Callable[[Settings], int | N
         in_the_way=() if is_control_node else _in_the_way([each.home for each in used]),
         up_home=used[0].home if used else None,
         up_pid=next(filter(None, map(up_pid, used)), None),
-        has_desktop=Path("/etc/systemd/system/display-manager.service").exists(),
+        has_desktop=has_desktop(),
         people=tuple(
             each.pw_name
             for each in pwd.getpwall()

@@ -1,13 +1,13 @@
 """Make this computer a control node: look, plan, and carry the plan out."""
 
 import os
-import socket
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from ipaddress import IPv4Interface
 from pathlib import Path
 
 from fleet.base.names import check_name
+from fleet.home import control_node
 from fleet.home.control_node import OWNER_SETTINGS, SITE, STANDBY
 from fleet.home.settings import Settings, load_settings
 from standalone.base.atomic_files import atomic_write
@@ -104,7 +104,7 @@ def install(
         atomic_write(STANDBY, "")
     elif STANDBY.exists():
         raise SetupFailed(
-            "A move to this computer is unfinished, or a restore is.",
+            "This computer is a standby, or a move to it or a restore is unfinished.",
             remedy=f"On the old computer: muster control-node move {plan.name}. If that one is "
             "lost, run here: sudo muster backup restore KIT",
         )
@@ -125,11 +125,16 @@ def install(
 
 
 def take_over(
-    settings: Settings, site: Path, old: predecessor.Predecessor, wish: Wish, frontend: Frontend
+    settings: Settings,
+    site: Path,
+    old: predecessor.Predecessor,
+    wish: Wish,
+    frontend: Frontend,
+    use: Use = _AS_BEFORE,
 ) -> None:
     """Install a control node on standby, with another Muster's site, settings and ports.
 
-    A move and a restore both do this before they replace the home. Raises MusterError.
+    A move, a standby and a restore do this before they replace the home. Raises MusterError.
     """
     name, target = own_name(), SITE if site == OWN_SITE else site
     predecessor.add_files(old, target)
@@ -141,7 +146,7 @@ def take_over(
     if target != site:
         local_play.inventory_file(site, name).unlink(missing_ok=True)
         frontend.say(f"The site folder is now {target}.")
-    plan = make_plan(settings, target, wish, frontend, boot_files=False)
+    plan = make_plan(settings, target, wish, frontend, boot_files=False, use=use)
     install(settings, target, plan, frontend, standby=True)
     ports = {str(each) for each in plan.variables.get(predecessor.HTTPS_PORTS, ())}
     wait_until(
@@ -154,7 +159,7 @@ def take_over(
 def own_name() -> str:
     """This computer's name as a machine. Raises SetupFailed."""
     try:
-        return check_name(socket.gethostname().partition(".")[0].lower())
+        return check_name(control_node.name())
     except InvalidName as error:
         raise SetupFailed(
             f"This computer's name cannot be a machine's name: {error.detail}",

@@ -124,7 +124,7 @@ def _renew_second_repository(settings: Settings, frontend: Frontend) -> None:
     if not repository.is_configured(settings):
         return
     try:
-        own = own_machine(_fleet(settings))
+        own = own_machine(fleet_of(settings))
         lost = repository.repository_of(settings).second
         if not (own and lost and lost.sftp and repository.is_on(lost, own)):
             return
@@ -143,7 +143,7 @@ def _finish(settings: Settings, done: Restored, frontend: Frontend) -> Restored:
     down: tuple[str, ...] = ()
     volumes: tuple[str, ...] = ()
     step, first_boot = frontend.step, frontend.first_boot
-    fleet = _fleet(settings)
+    fleet = fleet_of(settings)
     own = own_machine(fleet)
     is_from_elsewhere = not (
         done.plan.manifest.is_partial or done.plan.backup.host == socket.gethostname()
@@ -169,11 +169,11 @@ def _finish(settings: Settings, done: Restored, frontend: Frontend) -> Restored:
     if must_enrol:
         with step("configure the control node as one of its machines"):
             frontend.follow(_enrol(settings, own, first_boot))
-    if recovery.lost_server(settings, _fleet(settings)):
+    if recovery.lost_server(settings, fleet_of(settings)):
         with step("rebuild the cluster"):
             frontend.run("recover-cluster", {})
     if credentials.is_formed(settings):
-        if member := own_member(servers.members(_fleet(settings))):
+        if member := own_member(servers.members(fleet_of(settings))):
             if not must_enrol and is_from_elsewhere:
                 with step("offer Muster's folders to the agent's job"):
                     play = {"limit": member.name, "playbook": "cluster.yaml", "tags": ["nomad"]}
@@ -228,7 +228,7 @@ def _registry(settings: Settings) -> closing[Registry]:
     return closing(open_registry(settings.registry_url))
 
 
-def _fleet(settings: Settings) -> list[Machine]:
+def fleet_of(settings: Settings) -> list[Machine]:
     with _registry(settings) as opened, opened.read() as session:
         found = machines.listing(session)
     return with_inventory_groups(settings, found)
@@ -243,7 +243,7 @@ def _install(script: str, token: str) -> None:
 
 def _wait_for_agents_job(settings: Settings) -> None:
     """Let Nomad finish restarting the job: a new version needs the port of every older one."""
-    members = servers.members(_fleet(settings))
+    members = servers.members(fleet_of(settings))
 
     def is_settled(nomad: Nomad) -> bool:
         time.sleep(1)
@@ -271,7 +271,7 @@ def _wait_for_jobs(settings: Settings, tell: Callable[[str], None]) -> tuple[str
                 found = [each for watch in watches.listing(session) for each in watch.findings]
             reported = {each.subject for each in found if each.kind in {"job_down", "model_down"}}
             try:
-                listed = on_jobs(settings, _fleet(settings), Jobs.listing)
+                listed = on_jobs(settings, fleet_of(settings), Jobs.listing)
                 down = {job.name for job in listed if job.is_down}
             except MusterError:  # Nomad is busy, or the cluster has none
                 down = reported
@@ -287,7 +287,7 @@ def _wait_for_monitor(settings: Settings) -> None:
     """Wait for a first check of each machine. The report names those that have none."""
     deadline = time.monotonic() + _MONITOR_SECONDS
     while settings.health_every and time.monotonic() < deadline:
-        ready = [m for m in _fleet(settings) if m.state is MachineState.READY]
+        ready = [m for m in fleet_of(settings) if m.state is MachineState.READY]
         if all(machine.health.status != "unknown" for machine in ready):
             return
         time.sleep(1)

@@ -46,6 +46,7 @@ def start(settings: Settings) -> None:
         control_node.STANDBY.unlink(missing_ok=True)
     systemctl("reset-failed", "muster-*.service")
     systemctl("start", "--no-block", _TARGET)
+    systemctl("start", "--no-block", "muster-dnsmasq.service", check=False)  # it may not exist
     # Not a blocking start: a unit that fails is restarted for ever.
     waits = {
         "worker": _is_working,

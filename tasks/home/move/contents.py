@@ -11,6 +11,7 @@ from pydantic import Field, SecretStr
 
 from fleet.backups import contents
 from fleet.base.frozen import Frozen
+from fleet.home import control_node
 from fleet.home.keys import digest_of
 from fleet.home.settings import EDITABLE, Settings
 from fleet.machines.records import Machine
@@ -39,15 +40,19 @@ class Request(Frozen):
     https_port: int
     http_port: int
     settings: dict[str, Any] = Field(repr=False)
+    is_standby: bool = False
+    has_console: bool = False
 
 
-def installation(settings: Settings, machine: Machine) -> Files:
+def installation(settings: Settings, machine: Machine, *, as_standby: bool = False) -> Files:
     """This Muster in `source/`, the site in `site/`, and the request."""
     request = Request(
         address=machine.address or "",
         https_port=settings.lan_https_port,
         http_port=settings.lan_http_port,
         settings=owners_settings(settings),
+        is_standby=as_standby,
+        has_console=control_node.has_console(),
     )
     source = (entry for part in _parts() for entry in _files_in(PRODUCT / part))
     return {

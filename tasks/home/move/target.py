@@ -1,4 +1,4 @@
-"""The machine that Muster moves to. Everything travels over the pinned SSH."""
+"""The machine that Muster moves to, or that stands by. Everything travels over the pinned SSH."""
 
 import io
 import re
@@ -34,11 +34,15 @@ Files = Mapping[str, Path | bytes]
 
 @dataclass(frozen=True)
 class Target:
-    """Every method raises SetupFailed, or an SSH error such as Unreachable."""
+    """Every method raises SetupFailed, or an SSH error such as Unreachable.
+
+    `repeat` is the command that goes on after a failure; by default the move's.
+    """
 
     settings: Settings
     machine: Machine
     tell: Callable[[str], None]
+    repeat: str = ""
 
     def install(self, files: Files, fingerprint: str) -> None:
         """Make it a control node on standby, unless an earlier attempt has installed the same."""
@@ -86,6 +90,10 @@ class Target:
         """Show the rest of a committed move until it ends. One that has failed starts again."""
         self._run("finish", is_shown=True)
 
+    def dismiss(self) -> None:
+        """Delete a standby's watch, and all keys and data that it holds. The programs stay."""
+        self._run("dismiss")
+
     def sign_in_lines(self) -> list[str]:
         return self._run("sign-in")
 
@@ -122,7 +130,8 @@ class Target:
         return list(lines)
 
     def _check(self, step: str, code: int, lines: list[str]) -> None:
-        what = f"The step “{step}” of the move to {self.machine.name}"
+        what = f"The step “{step}” on {self.machine.name}"
+        repeat = self.repeat or f"muster control-node move {self.machine.name}"
         said = "\n".join(line for line in lines if not _PROGRESS.match(line))
         if code == SSH_FAILED:
             raise connection_error(self.machine, said)
@@ -131,7 +140,7 @@ class Target:
         if code:
             raise SetupFailed(
                 f"{what} failed: {said[max(0, said.rfind('✗')) :].lstrip('✗ ')}",
-                remedy=f"To go on: muster control-node move {self.machine.name}",
+                remedy=f"To go on: {repeat}",
             )
 
 

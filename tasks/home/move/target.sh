@@ -1,4 +1,4 @@
-# The steps of a move on the new control node. Runs as root, in /.
+# The steps of a move on the new control node, and those that prepare a standby. Runs as root, in /.
 set -eu
 umask 022
 work=var/lib/muster-move
@@ -17,6 +17,10 @@ extract() { tar --extract --no-same-owner --warning=no-timestamp --directory="$1
 # A step goes on when its connection is lost, so the next attempt waits for it.
 begin() {
     lock step
+    if [ -e etc/muster/superseded ]; then  # a former control node, whose services have stopped
+        : >$standby
+        sync $standby
+    fi
     ! is_active || refuse "It is an active control node already."
 }
 
@@ -88,6 +92,19 @@ case $action in
         while is_busy; do sleep 2; done &
         tail --lines=0 --follow --pid=$! $log
         [ ! -e etc/systemd/system/$unit ] || refuse "$(tail -n 4 $log)"
+        ;;
+    dismiss)
+        [ -e $standby ] || exit 0
+        begin
+        for each in muster-standby.service muster-console.service; do
+            systemctl disable --now $each 2>/dev/null || :
+            rm -f etc/systemd/system/$each
+        done
+        rm -rf var/lib/muster-standby $work/state $work/installed etc/muster/provisioning_api.json
+        find $site var/lib/muster ! -type d -delete
+        # The owner's settings go. nginx may serve applications, and needs new certificates to start.
+        sed -i -E '/^(home|cache_dir|database_url|(agent_)?public_url|lan_addresses|domain) =/!d' etc/muster/muster.toml
+        systemctl restart muster-prepare.service
         ;;
     sign-in)
         exec usr/local/bin/muster sign-in

@@ -13,6 +13,7 @@ import pytest
 
 from agent_app.storage.store import Store
 from agent_app.web.auth.sign_ins import SignIns
+from clients import sqlite
 from clients.restic import Restic
 from fleet.backups.repository import repository_of
 from fleet.home import active
@@ -24,7 +25,7 @@ from fleet.machines.registry.database import open_registry
 from fleet.rooms import records as rooms
 from fleet.rooms.records import Room
 from standalone.base.product import PRODUCT
-from tasks.backups import before_update, restore, sqlite, work
+from tasks.backups import before_update, restore, work
 from tasks.backups.fetch import InRepository
 from tasks.backups.save import save
 from tests.support.backups import create_cheap_repository, settings_below

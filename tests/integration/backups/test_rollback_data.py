@@ -16,6 +16,7 @@ from catalogue.audit_log import AuditLog
 from catalogue.home.self_update import roll_back_muster
 from cli.commands.self_update import app
 from cli.operation_run import submit
+from clients import sqlite
 from fleet.applications import job_secrets
 from fleet.backups.repository import Repository, own_kit, write_kit
 from fleet.cluster import credentials, volumes
@@ -29,7 +30,7 @@ from fleet.machines.registry.database import open_registry
 from standalone.base.errors import BackupFailed
 from standalone.base.product import PRODUCT
 from standalone.updater.state import Attempt, now
-from tasks.backups import before_update, postgresql, sqlite
+from tasks.backups import before_update, postgresql
 from tasks.backups.databases import databases_of
 from tests.support.backups import postgresql_databases
 from tests.support.health import add_ready

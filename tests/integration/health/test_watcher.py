@@ -116,7 +116,7 @@ def test_a_long_update_and_restarts_are_not_reported(house):
 
 def test_a_restored_control_node_gives_the_same_member_its_address(house, monkeypatch):
     house.muster = watcher.Watcher(house.settings, house.registry)
-    monkeypatch.setattr(watcher, "_address_towards", lambda _: "127.0.0.9")
+    monkeypatch.setattr(watcher, "address_towards", lambda _: "127.0.0.9")
     assert ["a"] == house.call()
     assert "127.0.0.9" == json.loads((house.folder / "a" / ORDER).read_text())["host"]
 

@@ -29,7 +29,7 @@ from agent_app.memory.probe import Package, Probe
 from agent_app.memory.snapshots import Snapshots
 from agent_app.storage.store import Store
 from agent_app.tools.drawer.store import Drawer
-from clients import app_store
+from clients import app_store, sqlite
 from clients.calendars.copies import Calendars, Copy
 from clients.cluster import backups
 from fleet.applications import job_files, job_secrets, pauses, records, runners, versions
@@ -86,7 +86,7 @@ from runtime.up.updates import LastVersion
 from standalone.base import locks
 from standalone.base.errors import MusterError
 from standalone.updater.state import Workplace
-from tasks.backups import before_update, sqlite, work
+from tasks.backups import before_update, work
 from tasks.machines import provisioning as steps
 from tasks.machines.assets import asset_versions
 from tasks.machines.assets.archive_key import ArchiveKey

@@ -289,6 +289,8 @@ def test_who_may_start_what_is_said_by_tags() -> None:
         "restore-cluster": ["internal"],
         "replace-machine": ["internal"],
         "move-control-node": ["internal"],
+        "keep-standby": ["internal"],
+        "remove-standby": ["internal"],
         "backup-volume": ["internal"],
         "restore-volume": ["internal"],
         "move-volume": ["internal"],

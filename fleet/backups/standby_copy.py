@@ -1,0 +1,64 @@
+"""Which of a backup's files reach the standby at once, and when the rest is sent anew."""
+
+import hashlib
+from collections.abc import Mapping, Sequence
+from datetime import datetime
+from functools import lru_cache
+from pathlib import Path
+from typing import Any
+
+from fleet.backups import contents, status
+from fleet.cluster.standby import Lag
+from fleet.home import control_node
+from fleet.home.settings import Settings
+from fleet.home.state.files import declaration_of
+from fleet.machines.records import Machine
+
+_DRAWER = Path("agent/drawer")
+_AGENTS_DATABASE = Path("databases/agent.db")
+
+
+@lru_cache(maxsize=16_384)
+def is_recent(name: Path) -> bool:
+    """Whether a backup's path is sent at each change: the agent's data, facts and choices. Pure."""
+    if name.parts[0] != "home":
+        return name == _AGENTS_DATABASE
+    inner = name.relative_to("home")
+    if inner.match(".*.tmp") or (inner.parent.name and not is_recent(name.parent)):
+        return False
+    declared = declaration_of(inner)
+    return declared is None or declared.kind.is_kept or inner.is_relative_to(_DRAWER)
+
+
+def recent_files(settings: Settings) -> dict[str, Path]:
+    """The sources of the home's recent files, by their paths in a backup."""
+    found = contents.home_entries(settings, (), lambda name: is_recent("home" / name))
+    return {f"home/{name}": source for name, source in found if is_recent("home" / name)}
+
+
+def change_marks(settings: Settings) -> list[tuple[int, int]]:
+    """Cheap to read, and different after most changes. The first is the agent's database's."""
+
+    def mark(*paths: Path) -> tuple[int, int]:
+        found = [path.stat() for path in paths if path.exists()]
+        return sum(each.st_mtime_ns for each in found), sum(each.st_size for each in found)
+
+    home, agent = settings.home, settings.agent_dir
+    return [mark(agent / "agent.db", agent / "agent.db-wal"), mark(home, agent, home / "keys")]
+
+
+def edition(settings: Settings, fleet: Sequence[Machine], now: datetime) -> str:
+    """Changes with each backup, update or change of the machines, and at least daily."""
+    known = sorted(
+        (m.id, m.name, m.address or "", m.can_be_managed, m.ssh_host_keys) for m in fleet
+    )
+    labels = [sorted(each.labels.items()) for each in sorted(fleet, key=lambda each: each.id)]
+    parts = (control_node.stamp(), status.read(settings.home).saved_at, known, labels, now.date())
+    return hashlib.sha256(repr(parts).encode()).hexdigest()[:16]
+
+
+def lag_of(rest: Mapping[str, Any] | None, stamp: str) -> Lag:
+    """How a standby lags whose part `rest` has this label. Pure."""
+    if rest is None:
+        return "incomplete"
+    return "" if rest["stamp"] == stamp else "other_version"

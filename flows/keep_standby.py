@@ -1,0 +1,120 @@
+"""Make a machine the standby control node, keep it so, and end that."""
+
+import asyncio
+from contextlib import suppress
+from functools import partial
+from pathlib import Path
+
+from prefect.logging import get_run_logger
+
+from catalogue.home.previews.standby import check_standby
+from clients.cluster import standby_licence
+from fleet.applications.known_secrets import redactor
+from fleet.cluster import credentials, standby
+from fleet.machines.own_computer import own_machine
+from fleet.machines.records import Machine
+from flows.run_playbook import MachineName, resolve_limit
+from flows.runtime.hooks import lifecycle_flow
+from flows.runtime.runs import Run, current_run, label_run, machines_held
+from flows.runtime.step import run_step
+from flows.steps.control_node import prepare
+from standalone.base import locks
+from standalone.base.errors import MusterError, SetupFailed, Unreachable
+from standalone.base.polling import wait_until
+from tasks.base.retry import Log
+from tasks.home.move.target import Target
+from tasks.home.standby import send_rest
+from tasks.machines import ssh
+
+
+@lifecycle_flow(name=standby.FLOW)
+def keep_standby(machine: MachineName, only_refresh: bool = False) -> str:
+    """Make a machine the standby, which holds every key and takes over if the control node dies.
+
+    Args:
+        machine: The machine that is to stand by.
+        only_refresh: Do nothing unless it is the standby already.
+    """
+    run, log = current_run(), get_run_logger()
+    settings, fleet = run.settings, run.records.fleet()
+    chosen = resolve_limit(machine, fleet)[0]
+    label_run([chosen.name])
+    with locks.hold(_lock(run), what="The standby", timeout=settings.lock_timeout):
+        before = standby.chosen(settings, fleet)
+        is_new = before is None or before.id != chosen.id
+        if only_refresh and is_new:
+            return f"{chosen.name} is no longer the standby."
+        target = _target(run, chosen, log)
+        with machines_held(run, [chosen], log):
+            ssh.pin_host_keys(settings, chosen)
+            run_step("check the machine", partial(check_standby, settings, chosen, fleet))
+            prepare(target, as_standby=True)
+            if before and is_new:
+                _dismiss(run, before, log)
+            standby.choose(settings, chosen)
+        run_step(
+            "copy the home", lambda: send_rest(settings, chosen, run.records.fleet()), retry=True
+        )
+        run_step("wait until it is in step", partial(_wait_until_in_step, run, chosen))
+    log.info(told := f"{chosen.name} is the standby, and is in step.")
+    return told
+
+
+@lifecycle_flow(name="remove-standby")
+def remove_standby() -> str:
+    """Go on without a standby, and delete the keys and the copy that it holds."""
+    run, log = current_run(), get_run_logger()
+    with locks.hold(_lock(run), what="The standby", timeout=run.settings.lock_timeout):
+        chosen = standby.chosen(run.settings, run.records.fleet())
+        if chosen is None:
+            standby.choose(run.settings, None)
+            return "There is no standby."
+        label_run([chosen.name])
+        with machines_held(run, [chosen], log):
+            return _dismiss(run, chosen, log)
+
+
+def _dismiss(run: Run, machine: Machine, log: Log) -> str:
+    """A standby that is off may be dead, so it must not stand in the way of another."""
+    told = f"{machine.name} is no longer the standby, and its copy is deleted."
+    try:
+        run_step(f"delete the copy on {machine.name}", _target(run, machine, log).dismiss)
+    except Unreachable:
+        told = (
+            f"{machine.name} is no longer the standby, but it does not answer, so its disk still "
+            "has every key. Erase that disk before it leaves the house."
+        )
+    standby.choose(run.settings, None)
+    if credentials.is_formed(run.settings):
+        with suppress(MusterError):  # the API's thread tries again
+            asyncio.run(standby_licence.write(run.settings, run.records.fleet(), ""))
+    log.info(told)
+    return told
+
+
+def _lock(run: Run) -> Path:
+    return run.settings.locks_dir / "standby.lock"
+
+
+def _target(run: Run, machine: Machine, log: Log) -> Target:
+    redact, again = redactor(run.settings), f"muster control-node standby {machine.name}"
+    return Target(run.settings, machine, lambda line: log.info("%s", redact(line)), again)
+
+
+def _wait_until_in_step(run: Run, machine: Machine) -> None:
+    """The API's thread sends the recent files, and tells how that went."""
+    settings, fleet = run.settings, run.records.fleet()
+    is_automatic = standby.is_automatic(machine, own_machine(fleet), fleet)
+
+    def is_in_step() -> bool:
+        state = standby.freshness(settings)
+        if state is None or state.machine != machine.id or state.lag:
+            return False
+        return state.is_armed or not is_automatic
+
+    try:
+        wait_until(is_in_step, what=f"{machine.name} to be in step", timeout=settings.run_timeout)
+    except MusterError as error:
+        state = standby.freshness(settings)
+        cause = state.detail if state and state.lag else "Consul has no leader."
+        raise SetupFailed(f"{error.detail} {cause}", remedy="See: muster status") from None

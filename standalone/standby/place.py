@@ -1,0 +1,114 @@
+"""What a standby keeps for its control node: the two parts of its copy, and its order."""
+
+from __future__ import annotations
+
+import json
+from contextlib import AbstractContextManager
+from dataclasses import asdict, dataclass, field
+from pathlib import Path
+from typing import Any, Literal, NamedTuple
+
+from standalone.base.atomic_files import atomic_write
+from standalone.standby import copy_store
+from standalone.standby.status import RUN
+
+Part = Literal["recent", "rest"]
+"""Together they are a backup. `recent` follows each change, and `rest` each backup."""
+LICENCE_KEY = "muster/standby"
+"""In Consul, for as long as the standby is in step: the `licence` of its order."""
+
+
+@dataclass(frozen=True)
+class Order:
+    """Whom to watch, and what to say. `host` and `port` are those of the control node's SSH.
+
+    Its downtime is planned until `rests_until`, in seconds since the epoch. `licence` is empty if
+    no majority could confirm its death. `messages` has a title and a body for each occasion.
+    """
+
+    control: str
+    control_id: str
+    term: int
+    host: str
+    port: int
+    patience: float
+    rests_until: float = 0
+    licence: str = ""
+    consul_token: str = field(default="", repr=False)
+    urls: list[str] = field(default_factory=list, repr=False)
+    messages: dict[str, list[str]] = field(default_factory=dict)
+
+
+class Call(NamedTuple):
+    """Muster's last call, by the monotonic clock; and by the wall clock, its last in step."""
+
+    heard_at: float
+    in_step_at: float
+
+
+@dataclass(frozen=True)
+class Place:
+    """The files, below the `root` of the standby's file system. Only root can read them."""
+
+    root: Path = Path("/")
+
+    @property
+    def folder(self) -> Path:
+        return self.root / "var/lib/muster-standby"
+
+    @property
+    def is_dormant(self) -> bool:
+        return (self.root / "etc/muster/standby").exists()
+
+    @property
+    def unfollowed(self) -> Path:
+        """Exists if the control node has run for long without calling, so the copy may be old."""
+        return self.folder / "unfollowed"
+
+    @property
+    def asked(self) -> Path:
+        """Exists while the owner's request to take over is open."""
+        return self.folder / "asked"
+
+    @property
+    def loaded(self) -> Path:
+        """Has the number of the term that the home would begin, once the copy is restored."""
+        return self.folder / "loaded"
+
+    def copy(self, part: Part) -> AbstractContextManager[copy_store.CopyStore]:
+        self.folder.mkdir(0o700, exist_ok=True)
+        return copy_store.opened(self.folder / f"{part}.db")
+
+    def label(self, part: Part) -> dict[str, Any] | None:
+        with self.copy(part) as store:
+            return store.label()
+
+    def order(self) -> Order | None:
+        try:
+            return Order(**json.loads((self.folder / "order.json").read_bytes()))
+        except FileNotFoundError:
+            return None
+
+    def accept(self, order: Order) -> None:
+        if order != self.order():
+            atomic_write(self.folder / "order.json", json.dumps(asdict(order)), 0o600)
+
+    def last_call(self) -> Call | None:
+        """None if there has been none since this computer booted."""
+        try:
+            return Call(*json.loads(self._call.read_bytes()))
+        except FileNotFoundError:
+            return None
+
+    def note(self, call: Call) -> None:
+        self._call.parent.mkdir(exist_ok=True)
+        atomic_write(self._call, json.dumps(call))
+
+    def recent_at(self) -> float | None:
+        """The last moment at which the recent part is known to have been the control node's."""
+        label, call = self.label("recent"), self.last_call()
+        return max(label["at"], call.in_step_at if call else 0) if label else None
+
+    @property
+    def _call(self) -> Path:
+        return self.root / RUN.relative_to("/") / "call.json"

@@ -1,0 +1,150 @@
+"""A standby's own steps, as root. standalone/standby/watch.py decides when they run.
+
+It arrives as a move does (`arrival.py`), but from its own copy, and commits by itself.
+"""
+
+import asyncio
+import shutil
+from contextlib import suppress
+from datetime import UTC, datetime
+from pathlib import Path
+
+from clients.cluster.workload import on_jobs
+from clients.ssh import fencing
+from fleet.backups import contents
+from fleet.backups import recovery as recovery_record
+from fleet.backups.contents import Manifest
+from fleet.cluster import standby
+from fleet.home import active, control_node, privileges
+from fleet.home.settings import Settings, load_settings
+from fleet.rooms import records as rooms
+from standalone.base.atomic_files import atomic_write, sync_paths
+from standalone.base.errors import MusterError, SetupFailed
+from standalone.standby.place import Order, Place
+from tasks.backups import work
+from tasks.backups.databases import copy_path
+from tasks.home.control_node import recovery, units
+from tasks.home.control_node.install_plan import HOME, PRODUCT
+from tasks.machines import ssh
+
+_PLACE = Place()
+_CONNECT_SECONDS = 5
+_UNIT = Path("/etc/systemd/system/muster-standby.service")
+_UNIT_TEXT = """\
+[Unit]
+Description=Watch Muster's control node, and take over when it is dead
+ConditionPathExists={standby}
+After=network.target postgresql.service ssh.service
+StartLimitIntervalSec=0
+
+[Service]
+User=root
+Environment=MUSTER_CONFIG={settings} PYTHONUNBUFFERED=1 LC_ALL=C.UTF-8
+ExecStart={product}/.venv/bin/python -P -m standalone.standby.watch {user}
+RuntimeDirectory=muster-standby
+Restart=on-failure
+RestartSec=10
+
+[Install]
+WantedBy=multi-user.target
+"""
+
+
+def start_watch() -> None:
+    places = {"standby": control_node.STANDBY, "settings": control_node.SETTINGS}
+    atomic_write(_UNIT, _UNIT_TEXT.format(**places, product=PRODUCT, user=HOME.owner()))
+    units.systemctl("enable", _UNIT.name)
+    units.systemctl("restart", _UNIT.name)
+
+
+def unpack(folder: Path) -> str:
+    """Make the copy a backup in a new folder. Returns the control node's name."""
+    order, now = _PLACE.order(), datetime.now(UTC)
+    recent_at, rest = _PLACE.recent_at(), _PLACE.label("rest")
+    if not (order and recent_at and rest):
+        raise SetupFailed("This standby has no whole copy yet.")
+    _PLACE.loaded.unlink(missing_ok=True)
+    shutil.rmtree(folder, ignore_errors=True)
+    folder.mkdir(0o700)
+    try:
+        for part in ("recent", "rest"):
+            with _PLACE.copy(part) as store:
+                store.write_out(folder)
+    except ValueError as error:
+        raise SetupFailed(
+            str(error), remedy="Restore a backup: muster backup restore KIT"
+        ) from None
+    record = standby.Takeover(
+        former=order.control,
+        at=now,
+        recent_at=datetime.fromtimestamp(recent_at, UTC),
+        rest_at=datetime.fromtimestamp(rest["at"], UTC),
+        is_by_hand=_PLACE.asked.exists(),
+    )
+    adapt(folder, order, record)
+    return order.control
+
+
+def adapt(folder: Path, order: Order, record: standby.Takeover) -> None:
+    """Change the control node's backup into that of its successor."""
+    home, file = folder / "home", folder / contents.MANIFEST
+    (home / standby.CHOICE).unlink(missing_ok=True)
+    atomic_write(home / standby.TAKEOVER, record.model_dump_json())
+    rooms.leave_behind(home, order.control_id or order.control)
+    manifest = Manifest.model_validate_json(file.read_bytes())
+    has_agent = copy_path(folder, "agent", "sqlite").exists()
+    changes = {
+        "count": len(contents.files_below(folder)) - 1,
+        "term": order.term,
+        "databases": manifest.databases | ({"agent": "sqlite"} if has_agent else {}),
+        "cluster_snapshot": None,
+        "control_node": None,
+    }
+    file.write_text(manifest.model_copy(update=changes).model_dump_json())
+
+
+def note_loaded() -> None:
+    number = active.read(load_settings()).term.number
+    with privileges.as_root():
+        atomic_write(_PLACE.loaded, str(number))
+
+
+def commit(finishing_unit: str) -> None:
+    """Tell the machines first, where a control node that boots now would look."""
+    privileges.drop(HOME.owner())
+    settings = load_settings().model_copy(update={"connect_timeout": _CONNECT_SECONDS})
+    fleet, record = recovery.fleet_of(settings), standby.last_takeover(settings)
+    ssh.pin_fleet(settings, fleet)
+    living = [m for m in fleet if m.can_be_managed and m.name != (record and record.former)]
+    asyncio.run(fencing.ask_all(settings, living))
+    active.require_active(settings)
+    with privileges.as_root():
+        control_node.STANDBY.unlink(missing_ok=True)
+        sync_paths(control_node.STANDBY.parent)
+    units.systemctl("start", "--no-block", "muster.target", finishing_unit)
+
+
+def is_unfinished() -> bool:
+    with privileges.as_root():
+        return _PLACE.loaded.exists()
+
+
+def finish(settings: Settings, step: work.Steps) -> None:
+    """Unlike a restore, this leaves the cluster alone: it has just lost a server.
+
+    systemd's agent goes on answering, until `muster cluster agent` or a playbook makes it a job.
+    """
+    with step("start Muster"):
+        units.start(settings)
+    if recovery_record.is_under_way(settings):
+        recovery_record.end(settings)
+    with suppress(MusterError):  # there may be no such job, or no leader
+        on_jobs(settings, recovery.fleet_of(settings), lambda jobs: jobs.stop("pipecatapp"))
+
+
+def forget() -> None:
+    """Delete the watch and the copy, whose keys would otherwise outlive their revocation."""
+    units.systemctl("disable", "--no-reload", _UNIT.name, check=False)
+    with privileges.as_root():
+        _UNIT.unlink(missing_ok=True)
+        shutil.rmtree(_PLACE.folder, ignore_errors=True)

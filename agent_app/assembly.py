@@ -2,7 +2,7 @@
 
 import asyncio
 import logging
-from collections.abc import AsyncIterator, Awaitable, Callable, Mapping, Sequence
+from collections.abc import AsyncIterator, Callable, Mapping, Sequence
 from contextlib import AsyncExitStack, asynccontextmanager
 from datetime import datetime
 from functools import partial
@@ -14,7 +14,12 @@ from agent_app.approvals.policy_file import PolicyFile
 from agent_app.approvals.queue import ApprovalQueue
 from agent_app.approvals.runner import ApprovalRunner
 from agent_app.approvals.tool import Tool
-from agent_app.background import cancel_denied_schedules, repeating, report_approvals, unless_replaced
+from agent_app.background import (
+    cancel_denied_schedules,
+    repeating,
+    report_approvals,
+    unless_replaced,
+)
 from agent_app.conversation.briefing import Briefer
 from agent_app.conversation.conversations import Conversations
 from agent_app.conversation.dialogue.planner import Dialogue
@@ -107,7 +112,6 @@ from clients.muster_api import MusterApi
 from clients.prefect.client import AsyncPrefect
 from fleet.applications import job_files
 from fleet.cluster.jobs import names as job_names
-from fleet.home import active
 from fleet.home.keys import Forbidden
 from fleet.home.settings import Settings
 from fleet.machines.records import Machine

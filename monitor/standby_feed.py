@@ -186,7 +186,8 @@ class StandbyFeed(WorkerThread):
 
     def _publish(self, machine: Machine, lag: Lag, detail: str, rest: Label | None) -> None:
         before = self._state if self._state and self._state.machine == machine.id else None
-        rest_at = datetime.fromtimestamp(rest["at"], UTC) if rest else before and before.rest_at
+        known_at = before.rest_at if before else None
+        rest_at = datetime.fromtimestamp(rest["at"], UTC) if rest else known_at
         state = Freshness(
             machine=machine.id,
             since=before.since if before and bool(before.lag) == bool(lag) else datetime.now(UTC),

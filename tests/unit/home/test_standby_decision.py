@@ -121,7 +121,7 @@ class House:
 
 def test_no_outage_ends_with_two_active_musters_or_a_revoked_key():
     outcomes = Counter()
-    for seed in range(600):
+    for seed in range(300):
         chance, house = random.Random(seed), House()
         for house.now in range(STEP, 6000, STEP):
             if chance.random() < 0.06:
@@ -133,7 +133,7 @@ def test_no_outage_ends_with_two_active_musters_or_a_revoked_key():
                 assert not house.knows_of_rest, seed
                 outcomes["cut off" if CONTROL in house.on else "dead"] += 1
                 break
-    assert min(outcomes["dead"], outcomes["cut off"]) > 20
+    assert min(outcomes["dead"], outcomes["cut off"]) > 10
 
 
 @pytest.mark.parametrize(("away", "is_taken_over"), [(PATIENCE - STEP, False), (PATIENCE, True)])

@@ -15,12 +15,13 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
+from agent_app.storage.downgrade import ASIDE, take_back
+from agent_app.storage.migrations import SCHEMA_DIR, upgrade
 from standalone.base.atomic_files import atomic_write
 from standalone.base.errors import SetupFailed
 
 Values = Sequence[Any] | Mapping[str, Any]
 
-SCHEMA_DIR = Path(__file__).parents[1] / "schema"
 _BUSY_SECONDS = 10.0
 # Work that waits for a neighbour's commit waits no longer than this.
 _LONGEST_WAIT = 0.2
@@ -183,26 +184,9 @@ def _open(path: Path, scripts: Path) -> sqlite3.Connection:
         connection.execute("PRAGMA synchronous = FULL")
         connection.execute(f"PRAGMA wal_autocheckpoint = {_FORCED_CHECKPOINT}")
         connection.execute("PRAGMA foreign_keys = ON")
-        _migrate(connection, path, scripts)
+        upgrade(connection, path, scripts)
+        take_back(connection, path.parent / ASIDE, scripts)
     except BaseException:
         connection.close()
         raise
     return connection
-
-
-def _migrate(connection: sqlite3.Connection, path: Path, scripts: Path) -> None:
-    connection.execute("CREATE TABLE IF NOT EXISTS schema_scripts (name TEXT PRIMARY KEY) STRICT")
-    done = {row["name"] for row in connection.execute("SELECT name FROM schema_scripts")}
-    known = sorted(scripts.glob("[0-9]*.sql"))
-    unknown = done - {script.name for script in known}
-    if unknown:
-        raise SetupFailed(
-            f"The agent's database {path} is newer than this Muster ({', '.join(unknown)}).",
-            remedy="Use the version of Muster that created the database, or another MUSTER_HOME.",
-        )
-    for script in known:
-        if script.name in done:
-            continue
-        text = script.read_text(encoding="utf-8")
-        noted = f"INSERT INTO schema_scripts VALUES ('{script.name}')"  # noqa: S608 - ours
-        connection.executescript(f"BEGIN IMMEDIATE; {text}; {noted}; COMMIT;")

@@ -57,7 +57,13 @@ def update_muster(host: Host, status: Found, work: Work, version: Pinned = "") -
     needs_registry=False,
 )
 def roll_back_muster(
-    state: State, update: Found, home: Found, kept: Found, work: Work, version: Pinned = ""
+    state: State,
+    update: Found,
+    home: Found,
+    kept: Found,
+    aside: Found,
+    work: Work,
+    version: Pinned = "",
 ) -> StateSteps:
     """Go back to the version from before the last update."""
     from fleet.home.active import require_active
@@ -68,8 +74,11 @@ def roll_back_muster(
     since = datetime.fromisoformat(update.at)
     time = f"{since.astimezone(state.settings.zone):%F %H:%M}"
     fates = {name: "kept" if name in kept else "rewound" for name in _DATABASES}
+    if aside is not None:
+        fates["agent"] = "converted"
     lines = [
         *(Text(f"self-rollback-{name}-{fate}", time=time) for name, fate in fates.items()),
+        *(_set_aside(state, aside) if aside else ()),
         *(_kept(state) if update.outcome == "updated" else [Text("self-rollback-unfinished")]),
         *(() if "registry" in kept else _recorded_since(state, since)),
         Text("self-rollback-plan"),
@@ -78,6 +87,13 @@ def roll_back_muster(
     actor = yield Change(paragraphs(lines), pins={"version": update.old})
     work()
     return actor.result("Muster", "state-changed")
+
+
+def _set_aside(state: State, counts: dict[str, int]) -> list[Text]:
+    return [
+        Text("self-rollback-aside", folder=str(state.settings.agent_dir / "set-aside")),
+        *(Text(f"self-rollback-aside-{kind}", count=count) for kind, count in counts.items()),
+    ]
 
 
 def _kept(state: State) -> list[Text]:

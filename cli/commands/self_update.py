@@ -60,29 +60,32 @@ def update(
 def rollback(plan: Plan = False, yes: Yes = False, as_json: AsJson = False) -> None:
     """Go back to the version from before the last update.
 
-    It first lists what would be lost. It also undoes an update that was interrupted.
+    It first lists what would be lost or set aside. It also undoes an update that was interrupted.
     """
     from catalogue.home.self_update import roll_back_muster
     from fleet.home.privileges import as_root, drop
+    from runtime import rollback as older
     from runtime.opening import settings
     from standalone.updater import engine, launch
     from standalone.updater.state import Workplace
-    from tasks.backups.before_update import kept_databases, prepare_rollback
+    from tasks.backups.before_update import kept_databases
 
     place = Workplace.of_product()
     attempt = launch.undoable(place)
     home = engine.installation_of(place, attempt).home
     drop()
     has_served = attempt.outcome == "updated"
-    kept = kept_databases(settings(strict=False), attempt.id) if has_served else []
+    loaded = settings(strict=False)
+    kept = [each.name for each in kept_databases(loaded, attempt.id)] if has_served else []
+    aside = older.set_aside(loaded, attempt.id) if has_served and "agent" not in kept else None
 
     def start() -> None:
         if has_served:
-            prepare_rollback(settings(strict=False), attempt.id)
+            older.prepare(loaded, attempt.id, converts=aside is not None)
         with as_root():
             launch.roll_back(place)
 
-    given = {"update": attempt, "home": home, "kept": [each.name for each in kept], "work": start}
+    given = {"update": attempt, "home": home, "kept": kept, "aside": aside, "work": start}
     _submit(roll_back_muster, given, plan, yes, as_json)
 
 

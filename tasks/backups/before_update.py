@@ -2,7 +2,8 @@
 
 It is in the home, so it needs neither a backup repository nor the network. The fleet does not go
 back in time, so a rollback first carries facts, choices and the audit log over into the copy. It
-rewinds a database only if the older version could not open it.
+rewinds a database only if the older version could not open it. `runtime.rollback` converts the
+agent's beforehand.
 """
 
 import filecmp
@@ -23,7 +24,15 @@ from fleet.backups.repository import repository_of
 from fleet.home.audit_spool import DEFERRED, AuditSpool, Spooled
 from fleet.home.keys import revoke_all
 from fleet.home.settings import Settings
-from fleet.home.state.files import FILES, NAMED_KEYS, OWNER_KEYS, Kind, declaration_of
+from fleet.home.state.files import (
+    FILES,
+    NAMED_KEYS,
+    OWNER_KEYS,
+    SNAPSHOTS,
+    Kind,
+    StoredFile,
+    declaration_of,
+)
 from fleet.home.state.survey import is_damaged
 from fleet.machines.registry import audit
 from fleet.rooms import records as rooms
@@ -105,6 +114,21 @@ def prepare_rollback(settings: Settings, name: str) -> None:
     _keep_sign_outs(settings, folder)
 
 
+def carry_agents_files(settings: Settings, name: str) -> Path:
+    """Put the files of the agent's present database into a copy; return the agent's folder there.
+
+    Snapshots are left out: an older version would load what the conversion has set aside.
+    """
+    saved = _existing_copy(settings, name) / "home"
+    companions = [each for each in _companions({"agent"}) if each != declaration_of(SNAPSHOTS)]
+    _carry_companions(saved, _entries(settings), companions)
+    return saved / settings.agent_dir.relative_to(settings.home)
+
+
+def folder_of(settings: Settings, name: str) -> Path:
+    return _copies(settings) / name
+
+
 def kept_databases(settings: Settings, name: str) -> list[Database]:
     """The databases that the rollback of a successful update does not rewind."""
     return [each for each in databases_of(settings) if each.can_replace(_copies(settings) / name)]
@@ -151,16 +175,20 @@ def _carry_over(settings: Settings, folder: Path, kept: list[Database]) -> None:
             sync_paths(copy, copy.parent)
         elif declared.is_deletable and entry not in present:
             copy.unlink()
-    _carry_companions(saved, present, {each.name for each in kept})
+    _carry_companions(saved, present, _companions({each.name for each in kept}))
     _withdraw_access(settings.home, saved)
     # Into the copy, because a running Muster would empty the home's own spool.
     waiting = AuditSpool(settings.home / DEFERRED).read()
     AuditSpool(saved / DEFERRED).extend([*_audit_since(settings, folder), *waiting])
 
 
-def _carry_companions(saved: Path, present: dict[Path, Path], databases: set[str]) -> None:
-    """Replace the copy's files that belong to these databases."""
-    companions = [each for each in FILES if each.database in databases]
+def _companions(databases: set[str]) -> list[StoredFile]:
+    """The files that belong to these databases."""
+    return [each for each in FILES if each.database in databases]
+
+
+def _carry_companions(saved: Path, present: dict[Path, Path], companions: list[StoredFile]) -> None:
+    """Replace these files of the copy by the present ones."""
     for path in [x for each in companions for p in each.patterns for x in saved.glob(p)]:
         remove(path)
     for entry, source in present.items():

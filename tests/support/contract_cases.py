@@ -193,6 +193,7 @@ CASES = {
             ),
             "home": Path("{home}"),
             "kept": (),
+            "aside": {"letters": 2},
             "work": print,
         }
     ),

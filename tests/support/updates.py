@@ -43,12 +43,17 @@ def publish(folder: Path, subject: str, files: Mapping[str, str] | None = None) 
     return git(folder, "rev-parse", "HEAD")
 
 
-def publish_release(folder: Path, commit: str) -> str:
-    """Begin the repository with a commit of Muster's history."""
-    folder.mkdir()
+def export_release(folder: Path, commit: str) -> Path:
+    """Fill the folder with a commit of Muster's history, without its tests."""
+    folder.mkdir(exist_ok=True)
     packed = subprocess.check_output(["git", "-C", PRODUCT, "archive", commit, ":!tests"])
     subprocess.run(["tar", "-x", "-C", folder], input=packed, check=True)
-    return publish(folder, f"Release {commit}")
+    return folder
+
+
+def publish_release(folder: Path, commit: str) -> str:
+    """Begin the repository with a commit of Muster's history."""
+    return publish(export_release(folder, commit), f"Release {commit}")
 
 
 def bring_release(settings: Settings, machine: LabMachine, commit: str) -> None:

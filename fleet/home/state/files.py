@@ -42,6 +42,7 @@ Remedy = Literal[
     "reboot",
 ]
 NAMED_KEYS, OWNER_KEYS = Path("agent/keys.json"), Path("owner_keys.pub")
+SNAPSHOTS = Path("agent/snapshots")
 
 
 class Kind(StrEnum):
@@ -376,11 +377,19 @@ FILES = (
     ),
     StoredFile("prefect/storage", Kind.HISTORY, ANY, "the results of tasks", database="prefect"),
     StoredFile("agent/drawer", Kind.HISTORY, ANY, "the files of kept letters", database="agent"),
+    StoredFile("agent/workspaces", Kind.HISTORY, ANY, "conversations' files", database="agent"),
     StoredFile(
-        "agent/snapshots agent/workspaces agent/debug",
+        "agent/set-aside",
         Kind.HISTORY,
         ANY,
-        "conversations' files",
+        "what a rollback's older version cannot hold, until the next update",
+        database="agent",
+    ),
+    StoredFile(
+        "agent/snapshots agent/debug",
+        Kind.HISTORY,
+        ANY,
+        "copies of everybody's conversations",
         database="agent",
     ),
     StoredFile(

@@ -16,6 +16,7 @@ import yaml
 from playwright.sync_api import Page, expect
 
 from bench.disk import Disk, disk_in
+from fleet.home.keys import KeyRole
 from fleet.home.settings import Settings
 from fleet.machines.registry.database import newest_revision
 from lab import machine, teardown
@@ -29,6 +30,7 @@ from tests.support.browser import take_screenshot
 from tests.support.control_node import NAME, Node, boot, laboratory
 from tests.support.laboratory import inside, require_laboratory, traces
 from tests.support.mission_control import approve, press, visit
+from tests.support.rollback_story import Family
 from tests.support.updates import (
     bring_release,
     cut_power,
@@ -199,7 +201,9 @@ class TestControlNode:
 
     def test_it_goes_back_to_the_release(self, node: Node) -> None:
         before = possessions(node)
+        node.agent("POST", "/api/lists/items", node.chat_key(), {"items": "bread"})
         node.inside("muster", "self", "rollback", "--yes", timeout=_SECONDS)
+        assert b"bread" in node.agent("GET", "/api/lists", node.chat_key()).body
         assert (False, "") == (status(node)["machines_behind"], status(node)["machines_error"])
         assert "/usr/bin/python3.13" == python_of(node)
         assert _OWNERS_NOTE in (node.root / "opt/muster/inventory/static.yaml").read_text()
@@ -275,9 +279,9 @@ class TestControlNode:
 
 
 class Laptop:
-    def __init__(self, folder: Path, command: Path) -> None:
+    def __init__(self, folder: Path, command: Path, **settings: object) -> None:
         own = {"HOME": folder / "home", "SITE": folder / "site", "AGENT": False, "OFFLINE": True}
-        own |= {"API_PORT": free_port(), "PREFECT_PORT": free_port()}
+        own |= {"API_PORT": free_port(), "PREFECT_PORT": free_port(), **settings}
         (folder / "site").mkdir()
         outer = {k: v for k, v in os.environ.items() if not k.startswith(("MUSTER_", "PYTHON"))}
         publish_library(folder / "wheels")
@@ -335,6 +339,44 @@ def test_up_starts_again_in_its_terminal_and_keeps_its_laboratory(tmp_path: Path
     assert f"Muster is at {good}" in laptop.run("self", "update", "--yes", code=1)
     assert (["lab-1"], "") == (laptop.machines(), git(tmp_path / "clone", "status", "--short"))
     assert 2 == library_in(tmp_path / "clone/.venv")
+
+
+def test_a_family_keeps_its_things_from_the_release_back_and_forth(tmp_path: Path) -> None:
+    def wait_for_start(times: int) -> None:
+        def has_started() -> bool:
+            assert up.poll() is None, log.read_text()
+            return log.read_text().count("Everything runs") == times
+
+        wait_for("up", has_started, _SECONDS)
+
+    release = publish_release(source := tmp_path / "source", _RELEASE)[:7]
+    git(tmp_path, "clone", "--quiet", str(source), "clone")
+    family = Family(Settings(home=tmp_path / "home", agent_port=free_port()))
+    agent = {"AGENT": True, "AGENT_PORT": family.settings.agent_port, "LOCAL_EXPERT": False}
+    laptop, log = Laptop(tmp_path, tmp_path / "clone/muster", **agent), tmp_path / "up.log"
+    with ExitStack() as stack:
+        file = stack.enter_context(log.open("w"))
+        up = subprocess.Popen([laptop.command, "up"], stdout=file, stderr=file, **laptop.options)
+        stack.callback(stack.enter_context(up).terminate)
+        wait_for_start(1)
+        for name in ("olga", "lost"):
+            family.invite(name, KeyRole.OPERATOR)
+        laptop.run("machine", "add", "attic")
+        family.write_before_the_update()
+        publish_checkout(source)
+        laptop.run("self", "update", "--yes")
+        wait_for_start(2)
+        laptop.run("machine", "add", "latecomer")
+        family.write_after_the_update()
+        before = family.reminders()
+        said = laptop.run("self", "rollback", "--yes")
+        assert ("Kept letters: 1" in said, f"Muster is at {release}" in said) == (True, True)
+        wait_for_start(3)
+        assert ["attic", "latecomer"] == laptop.machines()
+        family.check_the_release(before)
+        laptop.run("self", "update", "--yes")
+        wait_for_start(4)
+        family.check_the_next_update(before)
 
 
 def test_a_tool_of_uv_is_updated_and_rolled_back(tmp_path: Path, url: str) -> None:

@@ -35,6 +35,7 @@ from tasks.backups.databases import databases_of
 from tests.support.backups import postgresql_databases
 from tests.support.health import add_ready
 from tests.support.stored_homes import DATA
+from tests.support.updates import export_release
 
 SAVE = """
 from fleet.home.settings import load_settings
@@ -86,10 +87,7 @@ IMPORTS_OF_RELEASE = {
 
 @pytest.fixture(scope="module")
 def released(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    folder = tmp_path_factory.mktemp("released")
-    packed = subprocess.check_output(["git", "-C", PRODUCT, "archive", "d33fccc1", ":!tests"])
-    subprocess.run(["tar", "-x", "-C", folder], input=packed, check=True)
-    return folder
+    return export_release(tmp_path_factory.mktemp("released"), "d33fccc1")
 
 
 def write(home: Path, name: str, text: str) -> None:
@@ -236,13 +234,16 @@ def test_damage_is_always_undone_and_a_failed_update_keeps_nothing(tmp_path, has
 def test_the_preview_promises_only_what_is_kept(tmp_path, monkeypatch, outcome, kept) -> None:
     monkeypatch.setenv("MUSTER_HOME", str(home := tmp_path / "home"))
     given = {"update": Attempt("1", "a", "b", now(), outcome=outcome), "home": home, "work": None}
-    given["kept"] = kept
+    given |= {"kept": kept, "aside": {"letters": 2} if "registry" in kept else None}
     record(Settings(home=home), "latecomer", "add_machine", "ok")
     write(home, "agent/keys.json", "")
     shown = list[str]()
     submit(roll_back_muster, given, plan=True, show=lambda each: shown.append(each.preview()))
     assert ("registry" in kept) != ("will be forgotten: latecomer" in shown[0])
     assert ("prefect" in kept) != ("Schedules and runs go back" in shown[0])
+    assert ("registry" in kept) == (
+        f"{home}/agent/set-aside" in shown[0] and "letters: 2" in shown[0]
+    )
     for words in ("Muster keeps", "agent/keys.json is damaged, so Muster forgets all keys"):
         assert (outcome == "updated") == (words in shown[0])
 

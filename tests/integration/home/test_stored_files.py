@@ -27,6 +27,7 @@ from agent_app.llm.connected import read_servers
 from agent_app.memory.embedder import choose_embedder
 from agent_app.memory.probe import Package, Probe
 from agent_app.memory.snapshots import Snapshots
+from agent_app.sandbox.workspaces import Workspace
 from agent_app.storage.store import Store
 from agent_app.tools.drawer.store import Drawer
 from clients import app_store, sqlite
@@ -675,6 +676,21 @@ def test_a_snapshot_of_conversations_is_refused(used: Settings, file: Path, cut:
         cut()
         with pytest.raises(MusterError, match="cannot be read"):
             asyncio.run(saved.load("monday"))
+
+
+@case("agent/set-aside/0-1.db")
+def test_damaged_rows_from_a_rollback_stay_aside(used: Settings, file: Path, cut: Cut, caplog):
+    shutil.copy(used.agent_dir / "agent.db", file)
+    cut()
+    Store(used.agent_dir / "agent.db").close()
+    assert (True, True) == (file.exists(), "stays set aside" in caplog.text)
+
+
+@case(f"agent/workspaces/{hashlib.sha256(b'main').hexdigest()[:32]}/note.txt")
+def test_a_conversations_file_shows_what_is_left(used: Settings, file: Path, cut: Cut) -> None:
+    file.write_text("A note.")
+    cut()
+    assert file.read_bytes() == Workspace(used, "main").read("note.txt")
 
 
 @case(f"agent/drawer/{hashlib.sha256(LETTER.encode()).hexdigest()}")

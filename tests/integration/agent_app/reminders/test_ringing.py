@@ -21,7 +21,8 @@ from agent_app.reminders import changes
 from agent_app.reminders.book import MOST, Reminders
 from agent_app.reminders.reminder import Kind, Reminder
 from agent_app.reminders.ringing import Ringer
-from agent_app.storage.store import SCHEMA_DIR, Store
+from agent_app.storage.migrations import SCHEMA_DIR
+from agent_app.storage.store import Store
 from standalone.base.errors import InvalidRequest, MusterError
 
 RELEASED = Path(__file__).parents[3] / "data/home-d33fccc1/agent/agent.sql"

@@ -22,7 +22,8 @@ from agent_app.memory.facts import Memory
 from agent_app.memory.snapshots import Snapshots
 from agent_app.records import Caller, ToolResult
 from agent_app.reminders.book import Reminders
-from agent_app.storage.store import SCHEMA_DIR, Store
+from agent_app.storage.migrations import SCHEMA_DIR
+from agent_app.storage.store import Store
 from agent_app.tools import memory as memory_tools
 from agent_app.tools.lists import ListTools
 from agent_app.tools.reminders import ReminderTools

@@ -61,6 +61,16 @@ areas:
 # A change to these voids every pass.
 pins: [tests/runner/programs.py, constraints.txt, standalone/launcher/python-x86_64.lock]
 
+# A release needs a pass of these since the pins last changed. None needs KVM or a physical PC.
+release:
+  - e2e/household/test_household_later.py
+  - e2e/buttons/test_buttons.py
+  - e2e/household/test_standby.py
+  - e2e/rooms/test_rooms.py
+  - e2e/models/test_pool.py
+  - e2e/household/test_first_pc.py
+  - e2e/home/test_self_update.py
+
 # What `./muster test full` tests, so that no entry needs to. A new folder is in neither until you add it.
 ci: [agent_app/, catalogue/, cli/, clients/, fleet/*.py, fleet/base/, fleet/home/, fleet/locales/, fleet/machines/,
      flows/, inventory/, netboot/, playbooks/, runtime/, standalone/, tasks/, ansible.cfg]
@@ -134,7 +144,8 @@ entries:
     covers: [move, control-node-install]
   e2e/home/test_self_update.py:
     shard: update
-    covers: [updater, hatch_build.py, muster, muster_product/, pyproject.toml]
+    covers: [updater, agent_app/schema/, agent_app/storage/downgrade.py, runtime/rollback.py,
+             tasks/backups/before_update.py, hatch_build.py, muster, muster_product/, pyproject.toml]
   e2e/household/test_first_pc.py:
     shard: install
     covers: [control-node-install, fleet/backups/page_restore.py, fleet/health/first_steps.py, roles/provisioning_api/]

@@ -26,10 +26,13 @@ def test(context: typer.Context) -> None:
     pushed, else your edits, else the last commit; or all `--since COMMIT`.
 
     `./muster test stale` runs every entry whose pass no longer holds, oldest first, from a snapshot
-    of the checkout. After Ctrl-C, it resumes. With `--since RELEASE`, it runs those without a pass
-    since that commit.
+    of the checkout. After Ctrl-C, it resumes.
 
-    `--list` or `--json` shows the entries that would run.
+    `./muster test release` runs what a release still needs: the entries under `release` in
+    tests/entries.yaml that have not passed since the pins last changed. Commit their passes and
+    repeat it, to run `.ci/run` on that commit. It exits with 0 only if nothing is missing.
+
+    `--list` shows the entries that would run, and so does `--json`, except for `release`.
     """
     from tests.runner.runner import run
 

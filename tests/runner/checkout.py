@@ -2,6 +2,7 @@
 
 import os
 import subprocess
+from collections.abc import Sequence
 from contextlib import suppress
 from datetime import datetime
 from pathlib import Path
@@ -20,9 +21,9 @@ def commit(checkout: Path) -> str:
     return _git(checkout, "rev-parse", "--short=8", "HEAD")
 
 
-def committed_at(checkout: Path, revision: str) -> datetime:
-    when = _git(checkout, "log", "-1", "--format=%cI", "--end-of-options", revision, "--")
-    return datetime.fromisoformat(when)
+def last_change(checkout: Path, paths: Sequence[str]) -> datetime:
+    """When the newest commit that changed one of these files was made."""
+    return datetime.fromisoformat(_git(checkout, "log", "-1", "--format=%cI", "--", *paths))
 
 
 def changed_since(checkout: Path, revision: str) -> frozenset[str]:

@@ -46,10 +46,12 @@ class Entry:
 
 @dataclass(frozen=True)
 class Declared:
-    """`ci` has the paths for which `./muster test full` is enough."""
+    """`ci` has the paths for which `./muster test full` is enough. `release` names entries."""
 
     entries: tuple[Entry, ...]
     ci: Paths
+    pins: tuple[str, ...]
+    release: tuple[str, ...]
 
     @property
     def shards(self) -> list[str]:
@@ -72,4 +74,6 @@ def read(checkout: Path) -> Declared:
         )
 
     entries = (entry(name, fields) for name, fields in data["entries"].items())
-    return Declared(tuple(entries), Paths(tuple(data["ci"])))
+    return Declared(
+        tuple(entries), Paths(tuple(data["ci"])), tuple(data["pins"]), tuple(data["release"])
+    )

@@ -54,8 +54,7 @@ def select(root: Path, mode: str, entries: Sequence[Entry], options: LongOptions
         _note(f"Changed since {since}: {_some(changed) or 'nothing'}.")
         return selection.for_change(found, changed, options.budget)
     if mode == STALE:
-        moment = checkout.committed_at(root, options.since) if options.since else None
-        return Selection(selection.stale(found, moment))
+        return Selection(selection.stale(found))
     return Selection(selection.longest_first(each for each in found if not each.holds))
 
 

@@ -15,10 +15,11 @@ from fleet.home.settings import load_settings
 from runtime.terminal.render import print_table
 from standalone.base.errors import InvalidRequest
 from standalone.base.product import PRODUCT
-from tests.runner import entries, long_options, long_run, prerequisites, stages, times
+from tests.runner import entries, long_options, long_run, prerequisites, release, stages, times
 from tests.runner.junit import read_failures, read_passes, read_skips, read_unretried
 from tests.runner.long_options import LongOptions
 from tests.runner.long_queue import LongQueue, deferred_interrupt
+from tests.runner.selection import Selection, Standing
 from tests.runner.stages import Outcome, Stage
 
 REPORTS = PRODUCT / ".venv/test-reports"
@@ -30,6 +31,8 @@ def run(arguments: Sequence[str]) -> int:
     """Set up, run the requested stages, print a summary, and return the exit code."""
     began = time.monotonic()
     names, rest = stages.choose(arguments)
+    if stages.RELEASE in names:
+        return _release((*names, *rest))
     if names in (stages.DEFAULT, stages.FULL) and load_settings().test_metal:
         names = (*names, stages.METAL)
     declared = entries.read(PRODUCT)
@@ -57,6 +60,26 @@ def run(arguments: Sequence[str]) -> int:
     return 0 if passed else 1
 
 
+def _release(arguments: Sequence[str]) -> int:
+    """List or run what a release still needs. Returns 0 only if that is nothing."""
+    if tuple(arguments) not in {(stages.RELEASE,), (stages.RELEASE, "--list")}:
+        raise InvalidRequest("`./muster test release` takes no argument but --list.")
+    missing = release.missing(PRODUCT, REPORTS)
+    long_run.show(Selection(missing.entries), as_json=False)
+    if "--list" not in arguments:
+        if missing.entries:
+            _run_entries(stages.LONG, missing.entries)
+        elif missing.is_only_ci:
+            release.run_ci(PRODUCT, REPORTS)
+        missing = release.missing(PRODUCT, REPORTS)
+    if not missing.reasons:
+        sys.stdout.write("PASSED: this commit may be released.\n")
+        return 0
+    sys.stdout.write("A release still needs:\n")
+    sys.stdout.writelines(f"- {reason}\n" for reason in missing.reasons)
+    return 1
+
+
 def _queued(names: Sequence[str], options: LongOptions) -> list[str]:
     """The stages that go through the queue. Raises InvalidRequest for options that do not fit."""
     queued = [name for name in stages.QUEUED if name in names]
@@ -65,6 +88,8 @@ def _queued(names: Sequence[str], options: LongOptions) -> list[str]:
             "Only long, metal, changed and stale have entries and shards.",
             remedy="See: ./muster test --help",
         )
+    if options.since and stages.CHANGED not in names:
+        raise InvalidRequest("Only `./muster test changed` takes --since.")
     if options.selects_tests and ({stages.CHANGED, stages.STALE} & {*names} or options.only_list):
         raise InvalidRequest(
             f"{' '.join(options.pytest)} names no entry, and could leave tests out.",
@@ -84,13 +109,17 @@ def _run_queue(mode: str, among: Sequence[entries.Entry], options: LongOptions) 
         sys.stdout.write("Nothing to run: no entry needs a new pass. --fresh runs them again.\n")
     if options.only_list or not chosen.run:
         return []
-    prerequisites.prepare([stages.METAL if x.entry.is_metal else stages.LONG for x in chosen.run])
+    return _run_entries(mode, chosen.run, options.pytest)
+
+
+def _run_entries(mode: str, due: Sequence[Standing], pytest: tuple[str, ...] = ()) -> list[Outcome]:
+    prerequisites.prepare([stages.METAL if x.entry.is_metal else stages.LONG for x in due])
     reports = REPORTS / (stages.STALE if mode == stages.STALE else stages.LONG)
     sys.stdout.write(f"Logs: {reports}\n")
     python = Path(sys.executable)
-    in_place = LongQueue(PRODUCT, python, reports, _environment(), PRODUCT, options.pytest)
+    in_place = LongQueue(PRODUCT, python, reports, _environment(), PRODUCT, pytest)
     with long_run.queue_for(mode, in_place) as queue:
-        return queue.run(chosen.run)
+        return queue.run(due)
 
 
 def run_stages(wanted: Sequence[Stage], reports: Path) -> list[Outcome]:

@@ -80,12 +80,15 @@ def for_change(standings: Sequence[Standing], changed: frozenset[str], budget: f
     return Selection(longest_first(chosen), oldest_first(deferred), left_by(chosen))
 
 
-def stale(standings: Iterable[Standing], since: datetime | None = None) -> tuple[Standing, ...]:
-    """The entries whose pass does not hold; with `since`, those without a pass after it."""
-    if since is None:
-        return oldest_first(each for each in standings if not each.holds)
-    return oldest_first(
-        x for x in standings if not (x.last and x.last.digest and x.last.at > since)
+def stale(standings: Iterable[Standing]) -> tuple[Standing, ...]:
+    """The entries whose pass does not hold."""
+    return oldest_first(each for each in standings if not each.holds)
+
+
+def without_pass_since(standings: Iterable[Standing], since: datetime) -> tuple[Standing, ...]:
+    """A pass that a failure has withdrawn does not count."""
+    return longest_first(
+        x for x in standings if not (x.last and x.last.digest and x.last.at >= since)
     )
 
 

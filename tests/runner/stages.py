@@ -21,6 +21,8 @@ METAL = "metal"
 CHANGED = "changed"
 STALE = "stale"
 QUEUED = (CHANGED, STALE, LONG, METAL)
+# The entries that a release needs, and then `.ci/run`.
+RELEASE = "release"
 DEFAULT = (LINT, CORE)
 FULL = (*DEFAULT, REST)
 # Not a command: it records the times of the stages before it.
@@ -73,7 +75,7 @@ def choose(arguments: Sequence[str]) -> tuple[tuple[str, ...], tuple[str, ...]]:
     """Split the arguments into leading stage names (default: DEFAULT) and pytest's arguments."""
     names: list[str] = []
     rest = list(arguments)
-    while rest and rest[0] in (LINT, *_SEVERAL, *_PYTEST, *QUEUED):
+    while rest and rest[0] in (LINT, RELEASE, *_SEVERAL, *_PYTEST, *QUEUED):
         name = rest.pop(0)
         names += _SEVERAL.get(name, [name])
     return tuple(names) or DEFAULT, tuple(rest)

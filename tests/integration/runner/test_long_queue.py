@@ -47,6 +47,7 @@ for program in python pytest; do
 done
 """
 PYTEST_INI = "[pytest]\nmarkers = long\naddopts = --disable-plugin-autoload -p xdist.plugin\n"
+NO_ENTRIES = {"areas": {}, "pins": ["pins"], "ci": [], "release": ["test_a.py"], "entries": {}}
 
 
 class Project:
@@ -67,7 +68,7 @@ class Project:
 
     def commit(self, **bodies: str) -> None:
         entries = {f"test_{name}.py": {"estimate": 1, "covers": [name]} for name in bodies}
-        declared = {"areas": {}, "pins": ["pins"], "ci": [], "entries": entries}
+        declared = NO_ENTRIES | {"entries": entries}
         self.write({"tests/entries.yaml": yaml.safe_dump(declared)})
         for name, body in bodies.items():
             text = FILE.format(name=name, body=body, events=self._events)
@@ -126,6 +127,40 @@ def test_changed_runs_what_covers_the_edits_or_else_the_last_commit(project: Pro
     assert "b" == project.started("changed --since HEAD~")
     with pytest.raises(InvalidRequest, match="nowhere"):
         project.started("changed --since nowhere")
+
+
+def test_a_release_needs_its_entries_since_the_pins_and_ci_on_its_commit(
+    project, capfd, monkeypatch
+):
+    def needs(words: str = "release --list") -> list[str]:
+        status, said = runner.run(words.split()), capfd.readouterr().out
+        found = [line[2:] for line in said.partition("still needs:\n")[2].splitlines()]
+        assert bool(found) == bool(status)
+        return found
+
+    def commit(**files: str) -> None:
+        project.write(files)
+        git(project.root, "add", "--all")
+        git(project.root, "commit", "--quiet", "--message", "Edit")
+
+    entry, ci = "a pass of test_a.py", ".ci/run on the final commit"
+    (project.root / ".ci").mkdir()
+    (project.root / ".ci/run").touch(0o755)
+    project.write({".ci/run": "#!/bin/sh\ngrep -q good verdict\n", "verdict": "bad"})
+    monkeypatch.chdir(project.root)
+    project.commit(a="pass", b="assert False")
+    assert [entry, ci] == needs()
+    assert ["a commit of all changes, also of new passes", ci] == needs("release")
+    commit(a="edited after its pass")
+    assert [ci] == needs("release")
+    commit(verdict="good")
+    assert [[], []] == [needs("release"), needs()]
+    monkeypatch.setenv("GIT_COMMITTER_DATE", "2099-01-01T00:00:00Z")
+    commit(pins="2")
+    assert [entry, ci] == needs()
+    assert ["+a", "-a"] == project.events()
+    project.write({"tests/entries.yaml": yaml.safe_dump(NO_ENTRIES)})
+    assert "the entry test_a.py, which tests/entries.yaml lacks" in needs()
 
 
 def test_a_failure_withdraws_the_pass(project: Project) -> None:

@@ -11,7 +11,7 @@ from tests import conftest
 from tests.runner import checkout, entries, long_options, long_run, nightly, passes
 from tests.runner.entries import Entry, Paths
 from tests.runner.passes import Pass
-from tests.runner.selection import Standing, admit, for_change, stale
+from tests.runner.selection import Standing, admit, for_change, stale, without_pass_since
 
 DECLARED = entries.read(PRODUCT)
 NOT_THE_PRODUCT = Paths(("tests/", "bench/", "docs/", ".*", ".ci/", ".github/", "LICENSE"))
@@ -129,12 +129,12 @@ def test_the_cheapest_entries_cover_a_change(changed, budget, run, deferred, unc
     assert set(uncovered) == chosen.uncovered
 
 
-def test_stale_entries_run_oldest_first_and_a_release_needs_one_pass_of_each():
+def test_stale_entries_run_oldest_first_and_a_release_needs_a_recent_pass():
     known = [standing("metal/x"), standing("new", day=9), standing("old", day=2), standing("never")]
     known.append(standing("holds", day=1, holds=True))
     assert ["never", "old", "new", "metal/x"] == names(stale(known))
-    released = datetime(2027, 1, 5, tzinfo=UTC)
-    assert ["never", "holds", "old", "metal/x"] == names(stale(known, released))
+    pinned = datetime(2027, 1, 5, tzinfo=UTC)
+    assert {"never", "holds", "old", "metal/x"} == {*names(without_pass_since(known, pinned))}
 
 
 @pytest.mark.parametrize(

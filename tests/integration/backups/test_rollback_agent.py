@@ -15,12 +15,12 @@ import pytest
 from agent_app.storage.downgrade import ASIDE, downgraded
 from agent_app.storage.migrations import SCHEMA_DIR
 from agent_app.storage.store import Store
+from clients import sqlite
 from clients.http_check import answers
 from fleet.home.keys import KeyRole
 from fleet.home.settings import Settings
 from runtime import rollback
 from standalone.base.product import PRODUCT
-from tasks.backups import sqlite
 from tests.support.agent import agent_settings
 from tests.support.rollback_story import Family
 from tests.support.updates import export_release

@@ -98,19 +98,24 @@ class StandbyFeed(WorkerThread):
         now: float,
     ) -> None:
         lag: Lag
+        is_reached = True
         try:
             rest, detail = self._exchange(machine, order, marks, now), ""
             lag = standby_copy.lag_of(rest, control_node.stamp())
         except MusterError as error:
-            rest, lag, detail = None, "unreachable", sanitize(error.detail, 300)
-            # A connection that has worked is opened again at once.
-            pause = _RETRY_SECONDS if isinstance(error, Unreachable) else _REFUSED_SECONDS
-            self._connect_at = 0 if self._sent else time.monotonic() + pause
+            has_worked = bool(self._sent)
             self._disconnect()
+            if has_worked:  # a shutdown ends ssh first, and that must not cost the licence
+                self._serve(machine, order, fleet, marks, now)
+                return
+            rest, lag, detail = None, "unreachable", sanitize(error.detail, 300)
+            is_reached = not isinstance(error, Unreachable)
+            pause = _REFUSED_SECONDS if is_reached else _RETRY_SECONDS
+            self._connect_at = time.monotonic() + pause
         self._license("" if lag else order.licence, fleet, now)
         self._publish(machine, lag, detail, rest)
         wanted = standby_copy.edition(self._settings, fleet, datetime.now(UTC))
-        if machine.health.status == "online" and wanted != (rest or {}).get("edition"):
+        if is_reached and wanted != (rest or {}).get("edition"):
             self._refresh(machine, wanted)
 
     def _exchange(

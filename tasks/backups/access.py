@@ -25,6 +25,7 @@ from fleet.machines import owner_keys
 from fleet.rooms import records as rooms
 from standalone.base.atomic_files import atomic_write
 from standalone.base.errors import BackupFailed, SetupFailed
+from tasks.backups.databases import copy_path
 
 _SSH_KEY = Path("keys/operator_ed25519")
 _OWNERS_SSH_KEYS, _SETTINGS = "home" / OWNER_KEYS, Path("site/muster.toml")
@@ -74,6 +75,13 @@ def newest_access(restic: Restic, backup: Snapshot) -> dict[Path, str] | None:
         with suppress(BackupFailed):
             return _access_in(restic, snapshot)
     return {} if later else None
+
+
+def limit_by_later_backups(restic: Restic, folder: Path, copy: Snapshot) -> None:
+    """Withdraw from a standby's copy in `folder` what a backup from after it no longer grants."""
+    if (newest := newest_access(restic, copy)) is not None:
+        limit(folder, newest)
+        limit_sessions(copy_path(folder, "agent", "sqlite"), set())
 
 
 def _access_in(restic: Restic, snapshot: Snapshot) -> dict[Path, str]:

@@ -86,7 +86,12 @@ def load(old_host: str, step: work.Steps) -> None:
         restore.resume(settings, None, stopped, step)
     backup = Snapshot(id="move", time=datetime.now(UTC), host=old_host, home_id="")
     source = InFolder(_WORK / "state", backup)
-    restore.restore(settings, source, stopped, step, membership.check_cluster_fits)
+    restore.restore(settings, source, stopped, step, _check)
+
+
+def _check(unpacked: Path) -> None:
+    membership.check_cluster_fits(unpacked)
+    takeover.keep_withdrawals(unpacked)
 
 
 def adopt(step: work.Steps) -> None:

@@ -10,10 +10,12 @@ from datetime import UTC, datetime
 from pathlib import Path
 
 from clients.cluster.workload import on_jobs
+from clients.restic import Snapshot
 from clients.ssh import fencing
-from fleet.backups import contents
+from fleet.backups import contents, status
 from fleet.backups import recovery as recovery_record
 from fleet.backups.contents import Manifest
+from fleet.backups.repository import KIT, Repository
 from fleet.cluster import standby
 from fleet.home import active, control_node, privileges
 from fleet.home.settings import Settings, load_settings
@@ -21,8 +23,9 @@ from fleet.rooms import records as rooms
 from standalone.base.atomic_files import atomic_write, sync_paths
 from standalone.base.errors import MusterError, SetupFailed
 from standalone.standby.place import Order, Place
-from tasks.backups import work
+from tasks.backups import access, work
 from tasks.backups.databases import copy_path
+from tasks.backups.locate import locate
 from tasks.home.control_node import recovery, units
 from tasks.home.control_node.install_plan import HOME, PRODUCT
 from tasks.machines import ssh
@@ -101,6 +104,23 @@ def adapt(folder: Path, order: Order, record: standby.Takeover) -> None:
         "control_node": None,
     }
     file.write_text(manifest.model_copy(update=changes).model_dump_json())
+
+
+def keep_withdrawals(folder: Path) -> None:
+    """By hand, also a standby that was away takes over. A backup may then know of revocations."""
+    home = folder / "home"
+    record, kit = (
+        standby.Takeover.from_file(home / standby.TAKEOVER),
+        Repository.from_file(home / KIT),
+    )
+    if not (record and record.is_by_hand and kit):
+        return
+    settings = load_settings(strict=False).model_copy(update={"connect_timeout": _CONNECT_SECONDS})
+    home_id = status.read(home).home_id
+    copy = Snapshot(id="standby", time=record.recent_at, host=record.former, home_id=home_id)
+    for repository in (kit, kit.swapped()) if kit.second else (kit,):
+        with suppress(MusterError):  # it may have died with the control node
+            access.limit_by_later_backups(locate(settings, repository), folder, copy)
 
 
 def note_loaded() -> None:

@@ -1,6 +1,6 @@
 """The owner's operations: playbooks in `operations/` of the site folder, with a header of comments.
 
-docs/reference/operation-rules.md describes the header.
+docs/guides/operations.md describes the header.
 """
 
 import keyword

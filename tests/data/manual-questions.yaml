@@ -42,7 +42,7 @@ how do I use a second disk: [data-disk#use-a-second-disk-for-data, cli#muster-di
 what happens when I close my laptop: [control-node#what-happens-when-i-close-my-laptop]
 how do I rename a machine: [cli#muster-machine-rename]
 can I add a raspberry pi: [troubleshooting, first-machine]
-how do I log in to a machine: [first-machine#keep-your-own-way-in]
+how do I log in to a machine: [first-machine#log-in-to-a-machine]
 how do I reinstall a PC: [installation#reinstall-a-pc, first-pc#3-approve-one-disk]
 how do I deploy a docker compose file: [applications, cli#muster-job-deploy]
 how do I write my own ansible role: [configure#add-a-role]

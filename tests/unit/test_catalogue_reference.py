@@ -40,7 +40,7 @@ A policy can also name the agent's own tools. These concern the fleet:
   `plan_downtime`, `waiting_pcs`, `inspection`, `doctor`, `inspect_machine`, `approve_install`,
   `approve_installs`
 - Cluster: `cluster`, `cluster_jobs`, `cluster_logs`, `cluster_capacity`, `consul_health`,
-  `application_form`
+  `application_form`, `flow_deploy_expert`
 - Muster: `change_settings`, `set_debug`, `list_keys`, `revoke_key`, `experts`, `language_models`,
   `use_language_model`
 

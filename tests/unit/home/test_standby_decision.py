@@ -121,7 +121,7 @@ class House:
 
 def test_no_outage_ends_with_two_active_musters_or_a_revoked_key():
     outcomes = Counter()
-    for seed in range(300):
+    for seed in range(600):
         chance, house = random.Random(seed), House()
         for house.now in range(STEP, 6000, STEP):
             if chance.random() < 0.06:

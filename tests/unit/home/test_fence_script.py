@@ -29,6 +29,7 @@ def run_fence(home: Path, standing: Standing, fakes: str = "") -> list[str]:
     active.write(home, standing)
     variables = yaml.safe_load((ROLE / "vars" / "main.yml").read_text())
     variables |= {"provisioning_api_home": str(home), "provisioning_api_checkout": str(PRODUCT)}
+    variables["__provisioning_api_services"] = ["muster-api.service", "muster-agent.service"]
     script = render("fence.sh.j2", variables, ROLE).replace("/etc/muster", str(home))
     script = (
         FAKES
@@ -45,6 +46,17 @@ def test_a_replaced_control_node_is_fenced_until_it_takes_over(tmp_path: Path) -
     assert (tmp_path / "fenced").exists()
     assert [f"--no-block start {unit}" for unit in UNITS] == run_fence(tmp_path, Standing())
     assert not (tmp_path / "fenced").exists()
+
+
+def test_a_former_control_node_that_is_a_member_stops_muster_but_no_jobs(tmp_path: Path) -> None:
+    services = "muster-api.service muster-agent.service"
+    member = 'timeout() { case "$*" in *verdict) echo member ;; esac; }\n'
+    done = run_fence(tmp_path, Standing(), member)
+    assert [f"stop {services}", "--no-block try-restart muster-dnsmasq.service"] == done
+    assert (True, False) == ((tmp_path / "superseded").exists(), (tmp_path / "fenced").exists())
+    done = run_fence(tmp_path, Standing(), "trap 'echo ended' EXIT\n")
+    assert [f"--no-block start {services} muster-dnsmasq.service"] == done
+    assert not (tmp_path / "superseded").exists()
 
 
 def test_a_damaged_term_gives_no_verdict() -> None:

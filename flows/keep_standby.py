@@ -10,6 +10,7 @@ from prefect.logging import get_run_logger
 from catalogue.home.previews.standby import check_standby
 from clients.cluster import standby_licence
 from fleet.applications.known_secrets import redactor
+from fleet.backups import status
 from fleet.cluster import credentials, standby
 from fleet.machines.own_computer import own_machine
 from fleet.machines.records import Machine
@@ -50,7 +51,9 @@ def keep_standby(machine: MachineName, only_refresh: bool = False) -> str:
             run_step("check the machine", partial(check_standby, settings, chosen, fleet))
             prepare(target, as_standby=True)
             if before and is_new:
-                _dismiss(run, before, log)
+                _give_up(run, before)
+                _delete_copy(run, before, log)
+            standby.mark_former(settings, chosen, has_keys=False)
             standby.choose(settings, chosen)
         run_step(
             "copy the home", lambda: send_rest(settings, chosen, run.records.fleet()), retry=True
@@ -60,34 +63,48 @@ def keep_standby(machine: MachineName, only_refresh: bool = False) -> str:
     return told
 
 
-@lifecycle_flow(name="remove-standby")
-def remove_standby() -> str:
-    """Go on without a standby, and delete the keys and the copy that it holds."""
+@lifecycle_flow(name=standby.REMOVING_FLOW)
+def remove_standby(only_former: bool = False) -> str:
+    """Go on without a standby, and delete the keys and the copy that it holds.
+
+    Args:
+        only_former: Keep the standby, and delete the copies of former ones that were off.
+    """
     run, log = current_run(), get_run_logger()
-    with locks.hold(_lock(run), what="The standby", timeout=run.settings.lock_timeout):
-        chosen = standby.chosen(run.settings, run.records.fleet())
-        if chosen is None:
-            standby.choose(run.settings, None)
-            return "There is no standby."
-        label_run([chosen.name])
-        with machines_held(run, [chosen], log):
-            return _dismiss(run, chosen, log)
+    settings, fleet = run.settings, run.records.fleet()
+    with locks.hold(_lock(run), what="The standby", timeout=settings.lock_timeout):
+        chosen = None if only_former else standby.chosen(settings, fleet)
+        if not only_former:
+            _give_up(run, chosen)
+        former = [each for each in fleet if each.id in standby.former(settings)]
+        found = [each for each in former if each == chosen or each.health.status == "online"]
+        label_run([each.name for each in found])
+        with machines_held(run, found, log):
+            told = [_delete_copy(run, each, log) for each in found]
+    return " ".join(told) or "There is no standby."
 
 
-def _dismiss(run: Run, machine: Machine, log: Log) -> str:
-    """A standby that is off may be dead, so it must not stand in the way of another."""
-    told = f"{machine.name} is no longer the standby, and its copy is deleted."
-    try:
-        run_step(f"delete the copy on {machine.name}", _target(run, machine, log).dismiss)
-    except Unreachable:
-        told = (
-            f"{machine.name} is no longer the standby, but it does not answer, so its disk still "
-            "has every key. Erase that disk before it leaves the house."
-        )
+def _give_up(run: Run, machine: Machine | None) -> None:
+    if machine:
+        standby.mark_former(run.settings, machine, has_keys=True)
     standby.choose(run.settings, None)
     if credentials.is_formed(run.settings):
         with suppress(MusterError):  # the API's thread tries again
             asyncio.run(standby_licence.write(run.settings, run.records.fleet(), ""))
+
+
+def _delete_copy(run: Run, machine: Machine, log: Log) -> str:
+    """A standby that is off may be dead, so it must not stand in the way of another."""
+    told = f"{machine.name} is no longer the standby, and its copy is deleted."
+    dismiss = partial(_target(run, machine, log).dismiss, status.read(run.settings.home).home_id)
+    try:
+        run_step(f"delete the copy on {machine.name}", dismiss)
+        standby.mark_former(run.settings, machine, has_keys=False)
+    except Unreachable:
+        told = (
+            f"{machine.name} is no longer the standby, but it does not answer, so its disk still "
+            "has every key. Muster deletes them when it is back. If it is dead, erase that disk."
+        )
     log.info(told)
     return told
 

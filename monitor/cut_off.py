@@ -11,7 +11,7 @@ from collections.abc import Sequence
 
 from clients.ssh import fencing
 from fleet.base.processes.worker_thread import WorkerThread
-from fleet.cluster import standby
+from fleet.cluster import servers, standby
 from fleet.home import active
 from fleet.home.settings import Settings
 from fleet.machines.own_computer import own_machine
@@ -40,7 +40,7 @@ def gives_way(settings: Settings, fleet: Sequence[Machine], silence: float = mat
         silence=silence,
         patience=settings.takeover_after,
         may_be_licensed=machine.health.downtime is None,
-        is_alone=not (router.is_connected(machine.address or "") or _ask(settings, fleet)),
+        is_alone=not (router.is_connected(machine.address or "") or _has_majority(settings, fleet)),
     )
 
 
@@ -57,14 +57,14 @@ class CutOffWatch(WorkerThread):
         silence = now - self._feed.contact_at
         if standing.is_cut_off and standing.successor is None:
             fleet = self._fleet()
-            is_back = _ask(settings, fleet) or not gives_way(settings, fleet)
+            is_back = _has_majority(settings, fleet) or not gives_way(settings, fleet)
             self._good_looks = self._good_looks + 1 if is_back else 0
             if self._good_looks >= _LOOKS_BEFORE_GOING_ON:
                 active.set_cut_off(settings, is_cut_off=False)
         elif standing.is_active and self._feed.licence != "" and silence > _USUAL_SILENCE:
             has_standby = (settings.home / standby.CHOICE).exists()
             if has_standby and gives_way(settings, self._fleet(), silence):
-                logger.warning("neither the router nor a machine answers: the standby may act")
+                logger.warning("neither the router nor a majority answers: the standby may act")
                 active.set_cut_off(settings, is_cut_off=True)
 
     def _fleet(self) -> list[Machine]:
@@ -79,9 +79,13 @@ class CutOffWatch(WorkerThread):
                 logger.exception("looking for the network failed and will be retried")
 
 
-def _ask(settings: Settings, fleet: Sequence[Machine]) -> bool:
-    """Exchange terms with the other machines; return whether any has answered."""
-    own = own_machine(fleet)
-    others = [each for each in fleet if each.can_be_managed and each != own]
+def _has_majority(settings: Settings, fleet: Sequence[Machine]) -> bool:
+    """Exchange terms with the servers; return whether most of them answer."""
+    own, voters = own_machine(fleet), [each for each in fleet if servers.is_server(each)]
     hurried = settings.model_copy(update={"connect_timeout": _CONNECT_SECONDS})
-    return asyncio.run(fencing.ask_all(hurried, others))
+
+    async def count() -> int:
+        asking = (fencing.ask_all(hurried, [each]) for each in voters if each != own)
+        return sum(await asyncio.gather(*asking)) + (own in voters)
+
+    return 2 * asyncio.run(count()) > len(voters)

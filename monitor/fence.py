@@ -13,6 +13,7 @@ from clients.ssh import fencing
 from fleet.backups.contents import unfinished_restore
 from fleet.base.messages import translate
 from fleet.base.processes.marked import end_leftovers
+from fleet.cluster import standby
 from fleet.home import active, control_node
 from fleet.home.active import Standing, Term
 from fleet.home.settings import Settings, load_settings
@@ -53,16 +54,18 @@ async def ask(settings: Settings, seconds: float = _ASK_SECONDS) -> None:
         others = [each for each in fleet if each.can_be_managed and each.address not in own]
         return not others or await fencing.ask_all(settings, others)
 
+    # Its standby may have taken over. If this check fails, the API goes on looking.
+    if has_standby := (settings.home / standby.CHOICE).exists():
+        active.set_cut_off(settings, is_cut_off=True)
     with suppress(TimeoutError):
         async with asyncio.timeout(seconds):
             while True:
                 with suppress(MusterError):
                     if await is_answered():
-                        return
+                        break
                 await asyncio.sleep(2)
-    # Its standby may have taken over while this computer was off.
-    if await asyncio.to_thread(cut_off.gives_way, settings, fleet):
-        active.set_cut_off(settings, is_cut_off=True)
+    if has_standby and fleet and not await asyncio.to_thread(cut_off.gives_way, settings, fleet):
+        active.set_cut_off(settings, is_cut_off=False)
 
 
 def report_failure(settings: Settings, parts: str) -> None:

@@ -46,6 +46,7 @@ _RETRY_SECONDS = 10.0
 _REFUSED_SECONDS = 60.0  # frequent failed logins would get this computer banned
 # A restore of the cluster may bring back an earlier licence.
 _LICENCE_SECONDS = 3600.0
+_REPEAT_SECONDS = 1800
 _DATABASE = "databases/agent.db"
 
 
@@ -65,12 +66,13 @@ class StandbyFeed(WorkerThread):
         self._sent: dict[str, Scanned] = {}
         self._marks: list[tuple[int, int]] = []
         self._state = standby.freshness(settings)
-        self._requested = ""
+        self._requested = set[str]()
 
     def poll(self, now: float) -> None:
         """Raises MusterError if the choice is damaged, or Prefect is unreachable."""
         settings = self._settings
-        if not (self._state or (settings.home / standby.CHOICE).exists()):
+        former = standby.former(settings)
+        if not (self._state or former or (settings.home / standby.CHOICE).exists()):
             return
         marks = standby_copy.change_marks(settings)
         if now < self._call_at and (marks == self._marks or not self._sent):
@@ -88,6 +90,9 @@ class StandbyFeed(WorkerThread):
                 self._state = None
         elif now >= self._connect_at:
             self._serve(machine, self._order(machine, own, fleet), fleet, marks, now)
+        for each in fleet:
+            if each.id in former and each.health.status == "online":
+                self._start(standby.REMOVING_FLOW, each, str(_period()))
 
     def _serve(
         self,
@@ -102,13 +107,17 @@ class StandbyFeed(WorkerThread):
         try:
             rest, detail = self._exchange(machine, order, marks, now), ""
             lag = standby_copy.lag_of(rest, control_node.stamp())
-        except MusterError as error:
+        except (MusterError, OSError) as error:  # such as a file that only root can read
             has_worked = bool(self._sent)
             self._disconnect()
             if has_worked:  # a shutdown ends ssh first, and that must not cost the licence
                 self._serve(machine, order, fleet, marks, now)
                 return
-            rest, lag, detail = None, "unreachable", sanitize(error.detail, 300)
+            rest, lag, detail = (
+                None,
+                "unreachable",
+                sanitize(getattr(error, "detail", str(error)), 300),
+            )
             is_reached = not isinstance(error, Unreachable)
             pause = _REFUSED_SECONDS if is_reached else _RETRY_SECONDS
             self._connect_at = time.monotonic() + pause
@@ -116,7 +125,8 @@ class StandbyFeed(WorkerThread):
         self._publish(machine, lag, detail, rest)
         wanted = standby_copy.edition(self._settings, fleet, datetime.now(UTC))
         if is_reached and wanted != (rest or {}).get("edition"):
-            self._refresh(machine, wanted)
+            # A standby that lags is of no use, so a failed run is repeated.
+            self._start(standby.FLOW, machine, f"{wanted}-{_period() if lag else 0}")
 
     def _exchange(
         self, machine: Machine, order: Order, marks: list[tuple[int, int]], now: float
@@ -163,6 +173,7 @@ class StandbyFeed(WorkerThread):
             term=term.number,
             host=address_towards(machine.address or ""),
             port=(own and login(settings, own).port) or 22,
+            host_keys=list(own.ssh_host_keys or ()) if own else [],
             patience=settings.takeover_after,
             rests_until=rests_until,
             licence=f"{machine.id} {term.number}" if is_automatic else "",
@@ -205,16 +216,17 @@ class StandbyFeed(WorkerThread):
             standby.publish(self._settings, state)
             self._state = state
 
-    def _refresh(self, machine: Machine, edition: str) -> None:
-        """One run for each edition. A run that is under way may bring it already."""
-        key = f"standby-{machine.id}-{edition}"
-        if key == self._requested:
+    def _start(self, flow: str, machine: Machine, occasion: str) -> None:
+        """One run for each occasion. A run that is under way may do the work already."""
+        key = f"{flow}-{machine.id}-{occasion}"
+        if key in self._requested:
             return
-        if all(run.has_ended for run in self._prefect.recent_runs(flows=[standby.FLOW])):
-            deployment = f"{standby.FLOW}/{standby.FLOW}"
-            parameters = {"machine": machine.name, "only_refresh": True}
+        if all(run.has_ended for run in self._prefect.recent_runs(flows=[flow])):
+            refresh = {"machine": machine.name, "only_refresh": True}
+            parameters = refresh if flow == standby.FLOW else {"only_former": True}
+            deployment = f"{flow}/{flow}"
             self._prefect.create_run(deployment, parameters, idempotency_key=key, name=machine.name)
-            self._requested = key
+            self._requested.add(key)
 
     def _disconnect(self) -> None:
         link, self._link, self._sent = self._link, None, {}
@@ -237,6 +249,10 @@ class StandbyFeed(WorkerThread):
             # A large database must not keep a core busy during a conversation.
             pause = min(max(_LOOK_SECONDS, 3 * (time.monotonic() - began)), _CALL_SECONDS)
         self._disconnect()
+
+
+def _period() -> int:
+    return int(time.time() / _REPEAT_SECONDS)
 
 
 def _where(machine: Machine) -> tuple[str, str | None]:

@@ -15,6 +15,7 @@ from catalogue.own_state import adapted, line
 from catalogue.parameters import Arg
 from catalogue.state import Host, State
 from fleet.base.messages import Text
+from fleet.home import backup_wanted
 
 if TYPE_CHECKING:
     from clients.prefect.cancellation import Cancellation
@@ -124,7 +125,9 @@ def cancel_schedule(host: Host, schedule: Found, name: Name = "") -> HostSteps:
     """Cancel a schedule."""
     with _prefect(host) as prefect:
         cancel = partial(prefect.cancel_schedule, schedule)
-        return (yield from _steps(Text("state-plan-cancel-schedule"), cancel))
+        result = yield from _steps(Text("state-plan-cancel-schedule"), cancel)
+    backup_wanted.ask(host.settings.home)  # or a restore or a takeover would bring it back
+    return result
 
 
 @local("runs retry", asks=True)

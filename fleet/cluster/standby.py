@@ -13,8 +13,9 @@ from fleet.machines.cluster_label import LABEL
 from fleet.machines.records import Machine
 from standalone.base.atomic_files import atomic_write
 
-FLOW = "keep-standby"
+FLOW, REMOVING_FLOW = "keep-standby", "remove-standby"
 CHOICE, TAKEOVER = Path("standby.json"), Path("takeover.json")
+_FORMER = "former-standbys"
 Lag = Literal["", "unreachable", "other_version", "incomplete"]
 """Why a standby is not fresh: no connection, not this Muster's code or settings, no whole copy."""
 
@@ -66,6 +67,20 @@ def choose(settings: Settings, machine: Machine | None) -> None:
         (settings.home / CHOICE).unlink(missing_ok=True)
     else:
         atomic_write(settings.home / CHOICE, Choice(machine=machine.id).model_dump_json())
+
+
+def former(settings: Settings) -> set[str]:
+    """The ids of the machines that were off when they stopped being the standby."""
+    return {each.name for each in settings.home.glob(f"{_FORMER}/*")}
+
+
+def mark_former(settings: Settings, machine: Machine, *, has_keys: bool) -> None:
+    marker = settings.home / _FORMER / machine.id
+    if has_keys:
+        marker.parent.mkdir(0o700, exist_ok=True)
+        marker.touch()
+    else:
+        marker.unlink(missing_ok=True)
 
 
 def is_automatic(standby: Machine, own: Machine | None, fleet: Sequence[Machine]) -> bool:

@@ -76,7 +76,7 @@ def check(top: Path) -> None:
     with _locked(folder := top / _FOLDER):
         order = json.loads((folder / "order.json").read_text())
         missed, answered = _read(top / _COUNTS) or (0, 0)
-        is_alive = (answered or missed >= _USUAL_SILENCE) and answers(order["host"], order["port"])
+        is_alive = (answered or missed >= _USUAL_SILENCE) and _answers(order["host"], order["port"])
         missed, answered = (0, answered + 1) if is_alive else (missed + 1, answered)
         _write(top / _COUNTS, json.dumps([missed, answered]))
         late = missed - MINUTES
@@ -86,7 +86,7 @@ def check(top: Path) -> None:
             notify(order, folder / "sent")
 
 
-def answers(host: str, port: int) -> bool:
+def _answers(host: str, port: int) -> bool:
     """A frozen system may still accept connections, but sends no greeting."""
     with suppress(OSError), socket.create_connection((host, port), timeout=10) as connection:
         return bool(connection.recv(256))

@@ -47,7 +47,7 @@ def verdict(look: Look) -> Verdict:
 def must_give_way(
     *, silence: float, patience: float, may_be_licensed: bool, is_alone: bool
 ) -> bool:
-    """Whether a control node stops acting. `is_alone`: neither router nor any machine answers.
+    """Whether a control node stops acting. `is_alone`: it reaches neither router nor majority.
 
     One that still reaches its router goes on, since the other PCs are probably off.
     """

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 from contextlib import AbstractContextManager
 from dataclasses import asdict, dataclass, field
 from pathlib import Path
@@ -32,6 +33,7 @@ class Order:
     host: str
     port: int
     patience: float
+    host_keys: list[str] = field(default_factory=list)
     rests_until: float = 0
     licence: str = ""
     consul_token: str = field(default="", repr=False)
@@ -74,6 +76,12 @@ class Place:
     def loaded(self) -> Path:
         """Has the number of the term that the home would begin, once the copy is restored."""
         return self.folder / "loaded"
+
+    def latest_term(self) -> int:
+        """The number of the latest term that any Muster has written to this machine."""
+        terms = self.root / "var/lib/muster-terms"
+        text = terms.read_text(errors="replace") if terms.exists() else ""
+        return max(map(int, re.findall(r'"number":(\d+),', text)), default=0)
 
     def copy(self, part: Part) -> AbstractContextManager[copy_store.CopyStore]:
         self.folder.mkdir(0o700, exist_ok=True)

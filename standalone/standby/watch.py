@@ -14,11 +14,11 @@ import socket
 import subprocess
 import sys
 import time
-from contextlib import suppress
 from dataclasses import replace
 
 from standalone.base import router
 from standalone.base.failure_output import cause_in
+from standalone.base.programs import output_or_nothing
 from standalone.member import control_node_watcher
 from standalone.standby import consul, status
 from standalone.standby.decision import Look, Verdict, verdict
@@ -49,8 +49,11 @@ class Watch:
         if order is None:
             status.write(self._status)
             return
-        if self._is_announced():
-            self._run("commit")
+        if (latest := place.latest_term()) > order.term:
+            if place.loaded.exists() and place.loaded.read_text() == str(latest):
+                self._run("commit")  # it has reached the machines, and was cut short
+            else:  # another computer is the control node now, and has not called
+                self._publish(control=order.control, verdict="following")
             return
         found = self._decide(order, is_final=is_asked)
         if found == "following":
@@ -92,9 +95,7 @@ class Watch:
             return True
         if is_final or now - self._probed_at >= _PROBE_SECONDS:
             self._probed_at = now
-            self._has_answered = consul.hears(order) or control_node_watcher.answers(
-                order.host, order.port
-            )
+            self._has_answered = consul.hears(order) or _greets(order)
             if self._has_answered:
                 self._answered_at = time.monotonic()
         if self._has_answered and now - max(heard_at, self._started_at) > _UNFOLLOWED_SECONDS:
@@ -117,13 +118,6 @@ class Watch:
             logger.warning("%s", error)
             self._publish(is_taking_over=False, error=error, attempts=self._status.attempts + 1)
 
-    def _is_announced(self) -> bool:
-        """Whether a commit has reached the machines, and was cut short."""
-        with suppress(FileNotFoundError):
-            terms = (self._place.root / "var/lib/muster-terms").read_text(errors="replace")
-            return f'"number":{self._place.loaded.read_text()},' in terms
-        return False
-
     def _run(self, step: str) -> str:
         """Returns why it has failed."""
         done = subprocess.run([*_STEP, step], stderr=subprocess.PIPE, text=True, check=False)
@@ -145,6 +139,13 @@ class Watch:
     def _publish(self, **changes: object) -> None:
         self._status = replace(self._status, **changes)  # type: ignore[arg-type]
         status.write(self._status)
+
+
+def _greets(order: Order) -> bool:
+    """Whether its SSH server answers. After a power cut, another PC may have its address."""
+    shown = output_or_nothing(["ssh-keyscan", "-T", "10", "-p", str(order.port), order.host])
+    keys = {" ".join(line.split()[1:]) for line in shown.splitlines() if not line.startswith("#")}
+    return bool(keys.intersection(order.host_keys or keys))
 
 
 def main(user: str) -> None:

@@ -37,15 +37,26 @@ _NO_KEY = "0" * 64
 
 def _limit_settings(path: Path, later: str) -> None:
     """Overwrite the digests of the keys that the `later` settings lack, and keep the rest."""
-
-    def digests(data: bytes) -> set[str]:
-        found = parse(data, path.name)
-        return set(_DIGEST.findall(f"{found.get('agent_keys')} {found.get('api_keys')}".lower()))
-
     stored = path.read_bytes()
-    if revoked := digests(stored) - digests(later.encode()):
-        text = re.sub("|".join(revoked), _NO_KEY, decoded(stored), flags=re.IGNORECASE)
+    if revoked := _digests(stored) - _digests(later.encode()):
+        text = without_keys(decoded(stored), revoked)
         atomic_write(path, text, stat.S_IMODE(path.stat().st_mode))
+
+
+def _digests(settings: bytes) -> set[str]:
+    found = parse(settings, _SETTINGS.name)
+    return set(_DIGEST.findall(f"{found.get('agent_keys')} {found.get('api_keys')}".lower()))
+
+
+def configured_keys(backup: Path) -> set[str]:
+    """The digests of the keys that an unpacked backup's settings grant."""
+    with suppress(OSError, ValueError, SetupFailed):
+        return _digests((backup / _SETTINGS).read_bytes())
+    return set()
+
+
+def without_keys(settings: str, digests: set[str]) -> str:
+    return re.sub("|".join(digests), _NO_KEY, settings, flags=re.IGNORECASE)
 
 
 def _keep_later_key(path: Path, later: str) -> None:

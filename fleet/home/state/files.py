@@ -233,6 +233,7 @@ FILES = (
     _marker("drained", "drained machines"),
     _marker("stale-addresses", "machines that still have old addresses"),
     _marker("watchers", "the member that reports a dead control node, and former ones"),
+    _marker("former-standbys", "former standbys that still have their copy"),
     _marker("jobs/names", "the names of deployed jobs"),
     StoredFile(
         "jobs/applications/*.json",

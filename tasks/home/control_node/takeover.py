@@ -19,6 +19,7 @@ from fleet.backups.repository import KIT, Repository
 from fleet.cluster import standby
 from fleet.home import active, control_node, privileges
 from fleet.home.settings import Settings, load_settings
+from fleet.machines.own_computer import own_machine
 from fleet.rooms import records as rooms
 from standalone.base.atomic_files import atomic_write, sync_paths
 from standalone.base.errors import MusterError, SetupFailed
@@ -118,9 +119,15 @@ def keep_withdrawals(folder: Path) -> None:
     settings = load_settings(strict=False).model_copy(update={"connect_timeout": _CONNECT_SECONDS})
     home_id = status.read(home).home_id
     copy = Snapshot(id="standby", time=record.recent_at, host=record.former, home_id=home_id)
+    granted = access.configured_keys(folder)
     for repository in (kit, kit.swapped()) if kit.second else (kit,):
         with suppress(MusterError):  # it may have died with the control node
             access.limit_by_later_backups(locate(settings, repository), folder, copy)
+    # A control node's restore leaves the settings as they are.
+    if revoked := granted - access.configured_keys(folder):
+        with privileges.as_root():
+            for file in (control_node.SETTINGS, control_node.OWNER_SETTINGS):
+                file.write_text(access.without_keys(file.read_text(), revoked))
 
 
 def note_loaded() -> None:
@@ -136,7 +143,10 @@ def commit(finishing_unit: str) -> None:
     fleet, record = recovery.fleet_of(settings), standby.last_takeover(settings)
     ssh.pin_fleet(settings, fleet)
     living = [m for m in fleet if m.can_be_managed and m.name != (record and record.former)]
-    asyncio.run(fencing.ask_all(settings, living))
+    own = own_machine(living)
+    # Its own record comes first: after a power cut, that tells the watch to go on.
+    for group in ([own] if own else [], [each for each in living if each != own]):
+        asyncio.run(fencing.ask_all(settings, group))
     active.require_active(settings)
     with privileges.as_root():
         control_node.STANDBY.unlink(missing_ok=True)

@@ -90,9 +90,9 @@ class Target:
         """Show the rest of a committed move until it ends. One that has failed starts again."""
         self._run("finish", is_shown=True)
 
-    def dismiss(self) -> None:
+    def dismiss(self, home_id: str) -> None:
         """Delete a standby's watch, and all keys and data that it holds. The programs stay."""
-        self._run("dismiss")
+        self._run("dismiss", home_id)
 
     def sign_in_lines(self) -> list[str]:
         return self._run("sign-in")

@@ -39,6 +39,10 @@ case $action in
         extract $work/new
         find $source -mindepth 1 -maxdepth 1 ! -name .venv -exec rm -rf {} +
         find $work/new/source -mindepth 1 -maxdepth 1 -exec mv -t $source {} +
+        if [ -e etc/muster/superseded ] && [ -d $site ] && [ ! -e $work/former-site ]; then
+            mv $site $work/former-site  # it may have the owner's git history
+            echo "Its former site folder is now /$work/former-site."
+        fi
         rm -rf $site
         mv $work/new/site $site
         chmod 700 $site
@@ -102,6 +106,11 @@ case $action in
         done
         rm -rf var/lib/muster-standby $work/state $work/installed etc/muster/provisioning_api.json
         find $site var/lib/muster ! -type d -delete
+        # A former control node has these too.
+        rm -f "usr/local/lib/muster/backups/local-$1/recovery_kit.json"
+        for each in muster prefect; do
+            runuser -u "$(stat -c %U var/lib/muster)" -- psql --quiet -c 'DROP OWNED BY CURRENT_USER' $each
+        done
         # The owner's settings go. nginx may serve applications, and needs new certificates to start.
         sed -i -E '/^(home|cache_dir|database_url|(agent_)?public_url|lan_addresses|domain) =/!d' etc/muster/muster.toml
         systemctl restart muster-prepare.service

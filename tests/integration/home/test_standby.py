@@ -26,6 +26,7 @@ from fleet.cluster import standby
 from fleet.home import active, control_node
 from fleet.home.keys import Keyring, KeyRole
 from fleet.home.local_keys import ensure_local_keys
+from fleet.machines.readings.records import Health
 from fleet.machines.registry import health, machines
 from fleet.machines.registry.database import open_registry
 from fleet.rooms import records as rooms
@@ -216,6 +217,25 @@ def test_an_earlier_muster_cannot_overwrite_the_copy(pair):
     assert "the standby of a later Muster, on later" in pair.poll().detail
 
 
+def test_a_file_that_cannot_be_read_costs_the_licence(pair, monkeypatch):
+    def refuse(*_):
+        raise PermissionError(13, "Permission denied", "secrets.yaml")
+
+    pair.refresh()
+    monkeypatch.setattr(standby_link, "scan", refuse)
+    assert ("secrets.yaml" in pair.poll().detail, pair.consul) == (True, "")
+
+
+def test_a_former_standby_that_is_back_loses_its_copy(pair, monkeypatch):
+    standby.mark_former(pair.settings, standby.chosen(pair.settings, pair.fleet), has_keys=True)
+    standby.choose(pair.settings, None)
+    assert (None, []) == (pair.poll(), pair.runs)
+    monkeypatch.setattr("fleet.machines.registry.tables.MachineRow.health", Health(status="online"))
+    pair.poll()
+    pair.poll()
+    assert ["attic"] == [run["name"] for run in pair.runs]
+
+
 def test_without_a_standby_the_licence_is_withdrawn(pair):
     pair.refresh()
     standby.choose(pair.settings, None)
@@ -331,7 +351,7 @@ def watching(pair, monkeypatch):
         monkeypatch.setattr(watch, "time", Fake(monotonic=lambda: made.now, time=time.time))
         consul = Fake(hears=lambda _: made.is_up, licence=lambda _: made.licence)
         monkeypatch.setattr(watch, "consul", consul)
-        monkeypatch.setattr(watch.control_node_watcher, "answers", lambda *_: False)
+        monkeypatch.setattr(watch, "_greets", lambda *_: False)
         monkeypatch.setattr(watch.router, "is_connected", lambda *_, **__: True)
         monkeypatch.setattr(watch.Watch, "_run", lambda _, step: made.run(step))
         monkeypatch.setattr(status, "_FILE", pair.folder / "status.json")
@@ -359,6 +379,12 @@ def test_a_commit_that_reached_the_machines_goes_on_after_a_power_cut(watching):
     assert [] == watching.after(20)
     (place.root / "var/lib/muster-terms").write_text(f"# muster-term 0 {term.model_dump_json()}\n")
     assert ["commit"] == watching.after(20)
+
+
+def test_a_standby_of_an_earlier_muster_never_acts(watching):
+    term = active.Term(number=1234, holder="third").model_dump_json()
+    (watching.pair.place.root / "var/lib/muster-terms").write_text(f"# muster-term 0 {term}\n")
+    assert ([], []) == (watching.after(1000, is_asked=True), watching.receiver.messages)
 
 
 def test_without_a_majority_it_notifies_once_and_waits_to_be_asked(watching):
@@ -413,7 +439,7 @@ def test_a_control_node_that_is_alone_is_silent_until_it_knows_more(
         return network.is_up
 
     monkeypatch.setattr(cut_off.router, "is_connected", lambda _: network.is_up)
-    monkeypatch.setattr(cut_off, "_ask", ask)
+    monkeypatch.setattr(cut_off, "_has_majority", ask)
     watcher = cut_off.CutOffWatch(settings, pair.registry, pair.feed)
 
     def is_listening_after(seconds):

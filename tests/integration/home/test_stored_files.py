@@ -46,7 +46,15 @@ from fleet.backups import (
     status,
     volume_status,
 )
-from fleet.cluster import approved_keys, credentials, drains, inventory, stale_addresses, volumes
+from fleet.cluster import (
+    approved_keys,
+    credentials,
+    drains,
+    inventory,
+    stale_addresses,
+    standby,
+    volumes,
+)
 from fleet.cluster.jobs import names as job_names
 from fleet.cluster.jobs.secrets import Secrets
 from fleet.health import failed_repairs
@@ -213,6 +221,7 @@ MARKERS: dict[str, Reader] = {
     f"drained/{MEMBER.id}": lambda s: drains.is_marked(s, MEMBER),
     f"stale-addresses/{MEMBER.id}.awaited": lambda s: stale_addresses.awaits_server(s, [MEMBER]),
     f"watchers/{MEMBER.id}.chosen": lambda s: MEMBER.id in watcher.recorded(s),
+    f"former-standbys/{MEMBER.id}": lambda s: MEMBER.id in standby.former(s),
     "jobs/names/web": lambda s: "web" in job_names.deployed(s.home),
     "backup-wanted": lambda s: backup_wanted.since(s.home) is not None,
     "hub-downloads": lambda s: not download_policy._has_old_rule(s.home),

@@ -2,7 +2,8 @@
 
 restic passes over the folder while its jobs run. If nothing changed meanwhile, that is an instant.
 Otherwise it passes again with the jobs frozen, and reads only the files that have changed.
-If that takes too long, the earlier pass is kept, with the tag `inconsistent`.
+Among very many files, the pause only copies those that are changing; see `copies`.
+If it takes too long, the earlier pass is kept, with the tag `inconsistent`.
 
 A folder that is as it was in the last pause needs no other: its snapshot repeats that content.
 """
@@ -10,12 +11,13 @@ A folder that is as it was in the last pause needs no other: its snapshot repeat
 import json
 import math
 import os
+import shutil
 import time
-from collections.abc import Callable, Collection
+from collections.abc import Callable, Collection, Sequence
 from contextlib import suppress
 from pathlib import Path
 
-from . import mounts, processes
+from . import copies, mounts, processes
 from .files import Scan, Tree
 from .freezer import frozen
 from .link import Failed, Message
@@ -26,6 +28,7 @@ _FEW_BYTES = 64 * 2**20
 _BUSY_SECONDS = 10.0
 _LONG_PASS_SECONDS = 60.0
 _MOST_PASSES = 3
+_MOST_COPIES = 2
 _SILENCE_SECONDS = 20.0
 _INCOMPLETE = 3
 # A pass is faster while the jobs are frozen, so a prediction may be this much too long.
@@ -64,6 +67,7 @@ class Backup:
         self._pause, self._record = request["pause"], state / "last.json"
         self._parent, self._saved = "", set[int]()
         self._fingerprint: int | None = None
+        self._pause_seconds = 0.0
         self._shown: object = None
         with suppress(OSError, ValueError):
             parent, saved = json.loads(self._record.read_text())
@@ -140,7 +144,7 @@ class Backup:
         """If the result has a `pause_failure`, nothing of this pass remains."""
         before = self._parent, self._saved, self._relay.snapshot
         try:
-            result = self._paused_pass(scan)
+            result = self._with_copies(scan) or self._paused_pass(scan)
         except Failed as error:
             if error.kind != "pause":
                 raise
@@ -151,6 +155,58 @@ class Backup:
             result = {"pause_failure": str(error)}
         self._link.ask("pause", is_over=True)
         return result
+
+    def _with_copies(self, scan: Scan) -> Message | None:
+        """None if other entries change too. Nothing of these passes remains then."""
+        tried, snapshot = set[str](), self._relay.snapshot
+        for attempt in range(_MOST_COPIES):
+            scan = self._scan() if attempt else scan
+            if (paths := copies.choose(self._tree, scan, self._relay.spool)) <= tried:
+                break
+            if self._pass_over_copies(scan, paths):
+                return {"pause_seconds": self._pause_seconds}
+            self._relay.discard_held()
+            self._relay.snapshot, tried = snapshot, tried | paths
+        return None
+
+    def _pass_over_copies(self, scan: Scan, paths: Collection[str]) -> bool:
+        """Whether the new snapshot is of one instant."""
+        others, folder = self._tree.without(paths), self._relay.spool / "copies"
+        shutil.rmtree(folder, ignore_errors=True)
+        folder.mkdir()
+        before, options = others.scan(processes.mapped_files(), ()), self._options(scan)
+        is_whole, fingerprint = self._copy(scan, paths, folder, before)
+        if not is_whole:
+            return False
+        self._relay.is_holding = True
+        wrapper = copies.mounting(self._tree.root, paths, folder)
+        code, _ = self._run_restic(options, self._show_progress, wrapper)
+        if others.mark_changes(before, before.mapped) or code:
+            return False
+        # The copies have other inodes, so restic will read their originals next time.
+        self._parent, self._saved = self._relay.snapshot, set(before.versions.values())
+        self._fingerprint = fingerprint
+        return True
+
+    def _copy(
+        self, scan: Scan, paths: Collection[str], folder: Path, others: Scan
+    ) -> tuple[bool, int | None]:
+        """Pause. Return whether the copies have all that may be changing, and the fingerprint."""
+        part, limit = self._tree.only(paths), self._pause["seconds"]
+        cgroups, rest = self._cgroups(scan), sum(others.versions.values())
+        self._link.ask("pause", is_over=False)
+        began = time.monotonic()
+        with frozen(cgroups, limit):
+            still = part.scan(mapped := processes.mapped_files(), ())
+            fingerprint = still.fingerprint(rest)
+            is_copied = copies.make(self._tree.root, paths, folder, limit)
+            has_changed = part.mark_changes(still, still.mapped)
+        self._pause_seconds += time.monotonic() - began
+        if self._pause_seconds > limit:
+            raise Failed(f"its jobs were resumed after {limit:g} s, before the end", "pause")
+        self._link.ask("pause", is_over=True)
+        is_other_mapped = others.mapped or any(each in others.versions for each in mapped)
+        return is_copied and not (has_changed or is_other_mapped), fingerprint
 
     def _paused_pass(self, scan: Scan) -> Message:
         options, limit = self._options(scan), self._pause["seconds"]
@@ -168,7 +224,7 @@ class Backup:
             still = self._scan()
             changed, _ = self._pass(still, options, watch, still.fingerprint())
             watch({})
-        return {"changed": changed, "pause_seconds": time.monotonic() - began}
+        return {"changed": changed, "pause_seconds": self._pause_seconds + time.monotonic() - began}
 
     def _pass(
         self,
@@ -180,11 +236,7 @@ class Backup:
         """Run restic; return a path that changed meanwhile, and whether any file was mapped."""
         mapped = scan.mapped.keys() | (scan.versions.keys() & processes.mapped_files())
         before = fingerprint or scan.fingerprint()
-        parent = f"--parent={self._parent}" if self._parent else "--force"
-        excluded = [f"--exclude={literal(each)}" for each in self._tree.excluded]
-        excluded += [f"--exclude={literal(each)}/*" for each in self._tree.hollow]
-        arguments = ["backup", "--json", parent, *excluded, *options, self._tree.root]
-        code, errors = self._restic.run(arguments, watch)
+        code, errors = self._run_restic(options, watch)
         changed = self._tree.mark_changes(scan, mapped)
         if code == _INCOMPLETE and changed:
             harmless = ("no such file", "at least one source file")
@@ -197,6 +249,18 @@ class Backup:
         if fingerprint and not changed:
             self._saved.add(fingerprint)
         return changed, bool(mapped)
+
+    def _run_restic(
+        self,
+        options: Collection[str],
+        watch: Callable[[Message], None],
+        wrapper: Sequence[str] = (),
+    ) -> tuple[int, list[str]]:
+        parent = f"--parent={self._parent}" if self._parent else "--force"
+        excluded = [f"--exclude={literal(each)}" for each in self._tree.excluded]
+        excluded += [f"--exclude={literal(each)}/*" for each in self._tree.hollow]
+        arguments = ["backup", "--json", parent, *excluded, *options, self._tree.root]
+        return self._restic.run(arguments, watch, wrapper)
 
     def _scan(self) -> Scan:
         return self._tree.scan(processes.mapped_files(), self._saved)

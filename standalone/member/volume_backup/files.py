@@ -7,15 +7,17 @@ whether a mapped file has changed.
 """
 
 import hashlib
+import heapq
 import os
 import stat
 import zlib
 from collections.abc import Collection, Iterator
 from contextlib import contextmanager, suppress
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
 GONE = (FileNotFoundError, NotADirectoryError)
 _MOST_HASHED_BYTES = 256 * 2**20  # they are read in the pause
+_MOST_NEWEST = 100
 
 
 def identity(facts: os.stat_result) -> int:
@@ -33,13 +35,18 @@ class Scan:
     unsaved_bytes: int = 0
     last_change: float = 0.0
     mapped: dict[int, tuple[str, os.stat_result]] = field(default_factory=dict)
+    newest: list[tuple[float, str]] = field(default_factory=list)
+    """The ctime and path of the unsaved entries that have changed last."""
 
-    def fingerprint(self) -> int | None:
-        """The version of the whole tree, with the mapped files' content. None if it is unknown."""
+    def fingerprint(self, rest: int = 0) -> int | None:
+        """The version of the whole tree, with the mapped files' content. None if it is unknown.
+
+        `rest` is the sum of the other versions, if this is the scan of a part.
+        """
         if sum(facts.st_size for _, facts in self.mapped.values()) > _MOST_HASHED_BYTES:
             return None
         others = sum(version for key, version in self.versions.items() if key not in self.mapped)
-        digest = hashlib.blake2b(str(others).encode(), digest_size=16)
+        digest = hashlib.blake2b(str(others + rest).encode(), digest_size=16)
         try:
             for path, facts in sorted(self.mapped.values()):
                 digest.update(
@@ -60,16 +67,26 @@ class Tree:
     root: str
     excluded: Collection[str]
     hollow: Collection[str] = ()
+    tops: Collection[str] = ()
+
+    def only(self, paths: Collection[str]) -> "Tree":
+        return replace(self, tops=paths)
+
+    def without(self, paths: Collection[str]) -> "Tree":
+        return replace(self, excluded={*self.excluded, *paths})
 
     def scan(
         self, mapped: Collection[int], saved: Collection[int], *, only_looks: bool = False
     ) -> Scan:
         """Look at every entry. `saved` has the versions that restic will not read again."""
         found = Scan()
-        for path, key, seen in self._entries():
+        for path, key, seen in self.entries():
             facts = _touch(path, seen) if key in mapped and not only_looks else seen
             found.versions[key] = version = _version(path, facts)
             found.last_change = max(found.last_change, facts.st_ctime)
+            if version not in saved:
+                push = heapq.heappush if len(found.newest) < _MOST_NEWEST else heapq.heappushpop
+                push(found.newest, (facts.st_ctime, path))
             if stat.S_ISREG(facts.st_mode):
                 if key in mapped:
                     found.mapped[key] = path, facts
@@ -81,7 +98,7 @@ class Tree:
     def mark_changes(self, before: Scan, mapped: Collection[int]) -> str | None:
         """Touch the changed and the mapped files; return a path that has changed, if any."""
         changed, count = None, 0
-        for path, key, facts in self._entries():
+        for path, key, facts in self.entries():
             count += 1
             has_changed = before.versions.get(key) != _version(path, facts)
             changed = path if has_changed else changed
@@ -89,9 +106,9 @@ class Tree:
                 _touch(path, facts)
         return changed or (None if count == len(before.versions) else self.root)
 
-    def _entries(self) -> Iterator[tuple[str, int, os.stat_result]]:
+    def entries(self) -> Iterator[tuple[str, int, os.stat_result]]:
         """Each entry once, also if it has several hard links."""
-        paths, seen = [self.root], set[int]()
+        paths, seen = [*(self.tops or [self.root])], set[int]()
         while paths:
             path = paths.pop()
             try:

@@ -45,7 +45,10 @@ class Restic:
     cache: Path
 
     def run(
-        self, arguments: Sequence[str], watch: Callable[[Message], None] = lambda _: None
+        self,
+        arguments: Sequence[str],
+        watch: Callable[[Message], None] = lambda _: None,
+        wrapper: Sequence[str] = (),
     ) -> tuple[int, list[str]]:
         """Return the exit code and the errors. `watch` often gets the status, and may raise."""
         environment = {
@@ -56,7 +59,7 @@ class Restic:
             "RESTIC_CACHE_DIR": str(self.cache),
             "RESTIC_PROGRESS_FPS": "1",
         }
-        command = ["setpriv", "--pdeathsig=KILL", "restic", "--option=rest.connections=2"]
+        command = ["setpriv", "--pdeathsig=KILL", *wrapper, "restic", "--option=rest.connections=2"]
         with (
             tempfile.TemporaryFile("w+", errors="surrogateescape", newline="\n") as errors,
             subprocess.Popen(

@@ -2,13 +2,16 @@
 
 import mmap
 import os
+import shutil
 import signal
 import subprocess
 import sys
+import tempfile
 import uuid
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
+from functools import partial
 from pathlib import Path
 from unittest.mock import Mock
 
@@ -21,9 +24,10 @@ from fleet.cluster.volumes import Volume
 from fleet.home.settings import Settings
 from standalone.base.errors import BackupFailed
 from standalone.member.volume_backup.files import Tree
+from standalone.member.volume_backup.freezer import frozen
 from tasks.backups import save_volumes, work
 from tasks.backups.volumes.repository import OnlyInconsistent, VolumeRepository
-from tasks.backups.volumes.transfer import Pause
+from tasks.backups.volumes.transfer import Pause, Saving
 from tests.support.backups import FolderWithoutSsh, create_cheap_repository, settings_below
 from tests.support.cluster import ready_machine
 from tests.support.waiting import wait_for
@@ -107,6 +111,95 @@ def test_writes_through_mmap_are_saved_at_one_instant(task: Task, tmp_path: Path
         assert before <= second <= first <= second + 1
         assert (True, None) == (bool(task.last.pause_seconds), task.last.changed_meanwhile)
     assert {"counter"} == pauses.paused_jobs(task.settings)
+
+
+@pytest.fixture
+def large(task: Task, tmp_path: Path) -> Iterator[Task]:
+    """The task's volume with so many files that a pause only copies some."""
+    (many := task.data / "many").mkdir()
+    for number in range(5000):
+        (many / str(number)).touch()
+    made = Task(settings_below(tmp_path), task.data, task.cgroup)
+    made.settings.home.mkdir()
+    status.update(made.settings.home)
+    create_cheap_repository(tmp_path / "repository")
+    yield made
+    shutil.rmtree(many)
+
+
+def watch_restic(task: Task, monkeypatch: pytest.MonkeyPatch, act: Callable[[], object] = int):
+    """Whether the task was frozen at each run of restic, which lists the index before any file."""
+    states, answer = list[bool](), Saving.__call__
+
+    def watching(saving: Saving, request: dict, body: bytes):
+        if (request["what"], request.get("kind")) == ("list", "index"):
+            states.append(task.is_frozen())
+            act()
+        return answer(saving, request, body)
+
+    monkeypatch.setattr(Saving, "__call__", watching)
+    return states
+
+
+def restored_counts(task: Task, backup, folder: Path) -> tuple[int, int]:
+    VolumeRepository(task.settings).restore(backup, task.folder(folder))
+    return count(folder / "a"), count(folder / "z")
+
+
+def test_among_many_files_restic_runs_outside_the_pause(large, tmp_path, monkeypatch) -> None:
+    os.setxattr(large.data / "z", "user.kept", b"yes")
+    os.chown(large.data / "z", 1234, 4321)
+    states = watch_restic(large, monkeypatch)
+    for number in "12":
+        large.await_counting()
+        before = count(large.data / "a")
+        first, second = restored_counts(large, large.save(), new := tmp_path / number)
+        assert before <= second <= first <= second + 1
+    assert ({False}, True) == (set(states), bool(large.last.pause_seconds))
+    assert (b"yes", 1234) == (os.getxattr(new / "z", "user.kept"), (new / "z").stat().st_uid)
+    assert 5000 == len(os.listdir(new / "many"))
+
+
+def test_a_change_outside_the_copies_leads_to_a_full_pause(large, tmp_path, monkeypatch) -> None:
+    def add_file() -> None:
+        if not large.is_frozen():
+            (large.data / "many" / f"after-{count(large.data / 'z')}").touch()
+
+    large.save()
+    states = watch_restic(large, monkeypatch, add_file)
+    first, second = restored_counts(large, large.save(), tmp_path / "new")
+    added = [int(each.name[6:]) for each in (tmp_path / "new/many").glob("after-*")]
+    assert (False, True) == (states[0], states[-1])
+    assert max(added) <= second <= first <= second + 1
+    VolumeRepository(large.settings).own("a/data").check_share(0)
+
+
+def test_a_small_folder_whose_files_come_and_go_is_copied_whole(large, tmp_path, monkeypatch):
+    (journal := large.data / "many" / "db").mkdir()
+    large.save()
+    (journal / "before").touch()
+    states = watch_restic(large, monkeypatch, partial(tempfile.mkdtemp, dir=journal))
+    restored_counts(large, large.save(), tmp_path / "new")
+    assert ([False], ["before"]) == (states, os.listdir(tmp_path / "new/many/db"))
+
+
+def test_a_large_volume_that_rests_is_known_as_unchanged(large: Task) -> None:
+    with frozen([large.cgroup], 600):
+        large.save()
+        assert large.last.pause_seconds
+        assert large.last.fingerprint == large.folder(large.data).fingerprint(())
+    large.await_counting()
+    assert large.last.fingerprint != large.folder(large.data).fingerprint(())
+
+
+def test_a_frequent_backup_whose_pause_fails_stores_nothing(task: Task) -> None:
+    repository, good = VolumeRepository(task.settings), task.save()
+    with pytest.raises(BackupFailed, match=r"were resumed|could not be paused"):
+        repository.save(
+            task.volume, task.folder(task.data), pause=Pause(seconds=0.001), is_frequent=True
+        )
+    assert good == repository.backups(task.volume)[-1]
+    assert (good.time, None, 1) == (task.last.saved_at, task.last.failure, task.last.interval_hours)
 
 
 def test_only_a_change_of_a_mapped_file_causes_a_pause(task: Task, tmp_path: Path) -> None:

@@ -35,6 +35,7 @@ VOICE = {
     "voice-safety": _module("voice.safety"),
 }
 BENCHMARKS: dict[str, Callable[[], Iterable[Figure]]] = {
+    "features": _module("features.timing"),
     "volume-backup": _module("volume_backup"),
     "compose": _module("compose"),
     "playbook": _playbook,
@@ -44,7 +45,6 @@ BENCHMARKS: dict[str, Callable[[], Iterable[Figure]]] = {
     "idle": _module("idle"),
     "idle-fleet": _module("idle_fleet"),
     "recall": _module("recall"),
-    "drawer": _module("drawer"),
     "relevance": _module("relevance"),
     "intents": _module("intents"),
     "understanding": _module("understanding"),
@@ -56,15 +56,23 @@ BENCHMARKS: dict[str, Callable[[], Iterable[Figure]]] = {
     **VOICE,
     "room": _module("voice.room"),
     "clone": _module("fresh_clone"),
-    "release": _module("release"),
+}
+GROUPS = {
+    "speed": ("features", "clone", "compose", "idle", "idle-fleet"),
+    "voice": tuple(VOICE),
 }
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(prog="muster bench", description=__doc__)
-    parser.add_argument("only", nargs="*", choices=[*BENCHMARKS, "voice", []], help="some, not all")
-    named = parser.parse_args().only or BENCHMARKS
-    chosen = [part for name in named for part in (VOICE if name == "voice" else [name])]
+    parser.add_argument("only", nargs="*", choices=[*BENCHMARKS, *GROUPS, []], help="some, not all")
+    parser.add_argument("--against", metavar="COMMIT", help="also measure its features")
+    given = parser.parse_args()
+    chosen = [part for name in given.only or BENCHMARKS for part in GROUPS.get(name, [name])]
+    if given.against:
+        if "features" not in chosen:
+            parser.error("--against needs the benchmark features, or speed")
+        BENCHMARKS["features"] = _module("features.timing", given.against)
     stop_in_order_on_signals()
     figures, failed = measure(chosen)
     print(f"\n{datetime.now(UTC):%F}, on: {describe()}\n\n{markdown(figures)}")

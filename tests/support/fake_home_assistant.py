@@ -31,11 +31,12 @@ SENTENCES = {
 
 @dataclass
 class FakeHomeAssistant:
-    """It never answers the command that it `hangs_at`."""
+    """It never answers the command that it `hangs_at`. `lights` are the names of more devices."""
 
     url: str = ""
     hangs_at: str = ""
     logins: int = 0
+    lights: list[str] = field(default_factory=list)
     requests: list[dict[str, Any]] = field(default_factory=list)
 
     def got(self, command: str) -> list[dict[str, Any]]:
@@ -51,10 +52,13 @@ class FakeHomeAssistant:
             for raw in socket if is_known else ():
                 self.requests.append(asked := json.loads(raw))
                 if asked["type"] != self.hangs_at:
-                    socket.send(json.dumps({"success": True, "result": _result(asked)}))
+                    result = _result(asked, self.lights)
+                    socket.send(json.dumps({"success": True, "result": result}))
 
 
-def _result(asked: dict[str, Any]) -> Any:
+def _result(asked: dict[str, Any], lights: list[str]) -> Any:
+    more = {f"light.number_{n}": {"friendly_name": name} for n, name in enumerate(lights)}
+    devices = _DEVICES | more
     text = asked.get("text") or asked.get("sentences", [""])[0]
     intent, target = SENTENCES.get((text.lower(), asked.get("language", "")), ("", ""))
     found = {
@@ -69,12 +73,12 @@ def _result(asked: dict[str, Any]) -> Any:
         "data": done if intent else {"code": "no_intent_match"},
     }
     return {
-        "get_states": [{"entity_id": k, "attributes": v} for k, v in _DEVICES.items()],
+        "get_states": [{"entity_id": k, "attributes": v} for k, v in devices.items()],
         "homeassistant/expose_entity/list": {
-            "exposed_entities": {name: {"conversation": True} for name in _DEVICES}
+            "exposed_entities": {name: {"conversation": True} for name in devices}
         },
         "config/entity_registry/get_entries": {
-            _LIGHT: None,
+            **dict.fromkeys([_LIGHT, *more]),
             _TREE: {"aliases": [None, "Christmas tree"]},
             _GARAGE: {"aliases": [None, "Garagentor"]},
         },

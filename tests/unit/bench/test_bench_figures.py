@@ -1,6 +1,6 @@
 """What the figures of a benchmark are made of."""
 
-from bench.figures import percentile
+from bench.figures import Figure, markdown, percentile
 from bench.playbook_run import TASKS, Duration, Pair, figures_of
 from bench.usage import Counters, Rates, rates
 
@@ -29,3 +29,13 @@ def test_a_process_that_ends_counts_only_with_its_work_in_the_window() -> None:
 def test_a_percentile_is_a_sample() -> None:
     """The smallest that so large a share does not exceed."""
     assert 99 == percentile([float(n) for n in range(1, 101)], 0.99)
+
+
+def test_the_table_shows_both_sizes_of_both_commits_and_no_empty_column() -> None:
+    before = Figure("lists", (90,), "ms", "", 0, usual=(9,))
+    now = Figure("lists", (30, 50, 40), "ms", "", 0, usual=(12, 10, 11), before=before)
+    assert [
+        "| what | before | median | min – max | runs |",
+        "| --- | --- | --- | --- | --- |",
+        "| lists | 9 → 90 ms | 11 → 40 ms | 30 – 50 | 3 |",
+    ] == markdown([now]).splitlines()

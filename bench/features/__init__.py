@@ -1,0 +1,1 @@
+"""Each feature through the command line, the API, the chat and the page, at two sizes."""

@@ -98,6 +98,7 @@ from agent_app.tools.runs.flow_previews import FlowPreviews
 from agent_app.tools.runs.flows import FlowTools
 from agent_app.tools.runs.playbooks import Playbooks
 from agent_app.tools.runs.run_tools import RunTools
+from agent_app.tools.standby import StandbyTools
 from agent_app.tools.task_status import task_status_tool
 from agent_app.tools.troubleshooting.tool import troubleshooting_tool
 from agent_app.tools.undo import undo_steps
@@ -405,6 +406,7 @@ def own_tools(services: Services) -> list[Tool]:
         *NewPcTools(api, settings).tools(),
         *vision.make_tools(settings, ask=see, screen=api.screen, camera=in_rooms.take_picture),
         *in_rooms.tools(),
+        *StandbyTools(api, settings).tools(),
         *map(undo.recorded, memory_tools.make_tools(services.memory, lambda: settings.zone)),
         *map(undo.recorded, ReminderTools(services.reminders).tools()),
         *map(

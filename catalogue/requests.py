@@ -13,7 +13,7 @@ from catalogue import guard
 from catalogue.confirmation import consents
 from catalogue.operation import Change, Cluster, Operation, Values, refusal
 from catalogue.parameters import as_arguments, values_in
-from catalogue.situation import observe, room_notes
+from catalogue.situation import observe, room_notes, standby_notes
 from catalogue.state import Host, Record, State
 from clients.prefect.client import AsyncPrefect, Prefect
 from clients.prefect.failures import PREVIEW, WATCHED
@@ -135,6 +135,7 @@ def examine(
     if pinned and "when" not in exact:  # a schedule is meant for whatever state it will find
         exact["basis"] = ",".join(pinned)
     lines += room_notes(settings, known, disturbances)
+    lines += standby_notes(settings, known, disturbances)
     request = Request(exact, assess(settings, known, disturbances).losses, lines, is_needed, values)
     if request.kinds:
         exact |= {"force": True, "accept": ",".join(request.kinds)}

@@ -17,7 +17,7 @@ from clients.prefect.client import Prefect
 from clients.prefect.failures import NOT_RECORDED
 from clients.ssh.shell import Shell
 from fleet.base.messages import Text
-from fleet.cluster import servers
+from fleet.cluster import servers, standby
 from fleet.cluster.jobs import names as job_names
 from fleet.home import flow_names
 from fleet.home.settings import Settings
@@ -70,3 +70,12 @@ def room_notes(
             if fate := next((name for name, holds in fates.items() if holds), change.outage):
                 for room in names_on(settings, machine):
                     yield Text("room-disturbed", room=room, machine=machine.name, fate=fate)
+
+
+def standby_notes(
+    settings: Settings, fleet: Sequence[Machine], disturbances: Disturbances
+) -> Iterator[Text]:
+    """What it means that the standby is switched off or erased. It needs no consent either."""
+    gone = [x for x in fleet if (d := disturbances.get(x.name)) and (d.wipes or d.outage == "off")]
+    if gone and (machine := standby.chosen(settings, gone)):
+        yield Text("standby-disturbed", machine=machine.name)

@@ -23,7 +23,7 @@ from clients.prefect.client import Prefect
 from fleet.backups import contents
 from fleet.backups.repository import keepers
 from fleet.base.processes.worker_thread import WorkerThread
-from fleet.cluster import drains, stale_addresses, volumes
+from fleet.cluster import drains, stale_addresses, standby, volumes
 from fleet.cluster.impact import busy_machines
 from fleet.cluster.jobs.model_names import is_split
 from fleet.health.rules.cluster import is_locked_out
@@ -154,6 +154,8 @@ class PowerManager(WorkerThread):
         busy |= {each.name for each in fleet if names_on(self._settings, each)}
         watching = watcher.recorded(self._settings)
         busy |= {each.name for each in fleet if each.id in watching}
+        if spare := standby.chosen(self._settings, fleet):
+            busy.add(spare.name)
         if contents.keeps_awake(self._settings):
             busy |= {each.name for each in keepers(self._settings, fleet)}
         if sleeper := self._planner.to_wake(fleet, waiting, now):

@@ -17,7 +17,7 @@ VIEWER_TOOLS = _PERSONAL | {
     *("new_pc", "waiting_pcs", "inspection", "doctor", "query_fleet"),
     *("cluster", "cluster_jobs", "cluster_logs", "cluster_capacity", "consul_health"),
     *("experts", "language_models", "list_runs", "explain_run", "list_schedules"),
-    *("list_limits", "list_rooms"),
+    *("list_limits", "list_rooms", "show_standby"),
 }
 HOUSEHOLD_TOOLS = _PERSONAL | {
     *("add_to_list", "read_list", "find_on_list", "tick_off", "untick", "remove_from_list"),

@@ -40,6 +40,8 @@ actions:
 
   back_up_muster: {tool: flow_backup_home}
   check_backup: {tool: flow_check_backup}
+  keep_standby: {tool: keep_standby, arguments: {machine: "{machine}"}}
+  remove_standby: {tool: remove_standby}
   set_up_backup: {tool: flow_setup_backup, arguments: {machine: "{machine}"}}
 
   cluster: {tool: cluster}

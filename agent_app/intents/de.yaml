@@ -378,6 +378,20 @@ intents:
     examples: [prüfe die Sicherung]
     sentences:
       - "(prüfe|prüf|überprüfe|teste) [neueste|letzte] (sicherung|backup)"
+  keep_standby:
+    help: Eine Maschine bereithalten, die für den Steuerrechner übernimmt (fragt vorher)
+    examples: [mach lab-1 zum Ersatzrechner]
+    sentences:
+      - "(mach|mache) <m> zum [neuen] (ersatzrechner|ersatz-pc|ersatz pc|standby|standby-rechner)"
+      - "(nimm|nutze|benutze|verwende|wähle) <m> als [neuen] (ersatzrechner|ersatz-pc|ersatz pc|standby|standby-rechner)"
+      - "richte <m> als [neuen] (ersatzrechner|ersatz-pc|ersatz pc|standby|standby-rechner) ein"
+      - "<m> soll [neue] (ersatzrechner|ersatz-pc|ersatz pc|standby|standby-rechner) (sein|werden)"
+  remove_standby:
+    help: Ohne Ersatzrechner weitermachen (fragt vorher)
+    examples: [entferne den Ersatzrechner]
+    sentences:
+      - "(entferne|lösche) [meinen|unseren] (ersatzrechner|ersatz-pc|ersatz pc|standby|standby-rechner)"
+      - "(ersatzrechner|ersatz-pc|ersatz pc|standby|standby-rechner) (entfernen|löschen)"
   set_up_backup:
     help: Musters Sicherungen auf einem Rechner ablegen (fragt vorher)
     examples: [speichere die Sicherungen auf lab-1]

@@ -396,6 +396,20 @@ intents:
     examples: [verify the backup]
     sentences:
       - "(verify|test|check) [my|our] [newest|latest|last] backup"
+  keep_standby:
+    help: Keep a machine ready to take over from the control node (asks first)
+    examples: [make lab-1 the standby]
+    sentences:
+      - "make <m> [my|our] [new] (standby|stand by|stand-by) [control node|pc|machine|computer|server]"
+      - "(use|choose|pick|set|set up|keep|add) <m> as [my|our] [new] (standby|stand by|stand-by) [control node|pc|machine|computer|server]"
+      - "(add|create|set up) [new] (standby|stand by|stand-by) [control node|pc|machine|computer|server] on <m>"
+      - "<m> should be [my|our] [new] (standby|stand by|stand-by) [control node|pc|machine|computer|server]"
+      - "(let <m>|<m> should) take over (if|when) (control node|muster|you) (dies|die|fails|fail)"
+  remove_standby:
+    help: Go on without a standby (asks first)
+    examples: [remove the standby]
+    sentences:
+      - "(remove|delete|drop|get rid of) [my|our] (standby|stand by|stand-by) [control node|pc|machine|computer|server]"
   set_up_backup:
     help: Keep Muster's backups on a machine (asks first)
     examples: [store the backups on lab-1]

@@ -170,6 +170,10 @@ def _buttons(
         "volume_backup_same_machine": [view("move-backups", "settings", "backup")],
         "room_deaf room_silent room_without_machine": [view("rooms", "rooms")],
         "pool_paused": [view("activity", "activity")],
+        "standby_stale": [backups, call("refresh-standby", "keep_standby", machine=machine)],
+        "took_over": [call("make-standby", "keep_standby", machine=subject)]
+        if f"standby {subject}" in condition.remedy
+        else [view("choose-standby", "backups")],
     }
     if control_node:
         api_log = tab("journal", unit="muster-api")

@@ -29,6 +29,7 @@ def version_to_install(status: UpdateStatus) -> str:
 @local("self update", asks=True, by_hand=True, needs_registry=False)
 def update_muster(host: Host, status: Found, work: Work, version: Pinned = "") -> HostSteps:
     """Install the newest Muster from the source that it came from."""
+    from fleet.cluster.standby_report import follows
     from fleet.home.active import require_active
 
     require_active(host.settings)
@@ -38,6 +39,7 @@ def update_muster(host: Host, status: Found, work: Work, version: Pinned = "") -
             Text("self-update-news", count=offer.count, source=offer.url),
             *_listed(offer.news, offer.count),
             Text("self-update-plan"),
+            *follows(host.settings),
         ]
         change = Change(paragraphs(lines), pins=pins)
     else:
@@ -66,6 +68,7 @@ def roll_back_muster(
     version: Pinned = "",
 ) -> StateSteps:
     """Go back to the version from before the last update."""
+    from fleet.cluster.standby_report import follows
     from fleet.home.active import require_active
 
     require_active(state.settings)
@@ -82,6 +85,7 @@ def roll_back_muster(
         *(_kept(state) if update.outcome == "updated" else [Text("self-rollback-unfinished")]),
         *(() if "registry" in kept else _recorded_since(state, since)),
         Text("self-rollback-plan"),
+        *follows(state.settings),
         Text("self-rollback-rest", folder=str(home / "before-update" / f"{update.id}-replaced")),
     ]
     actor = yield Change(paragraphs(lines), pins={"version": update.old})

@@ -44,6 +44,12 @@ _TRACEBACK = "Traceback (most recent call last)"
 _RAISED_BY_US = re.compile(r"^(?:catalogue|clients|fleet|flows|standalone|tasks)\.[\w.]+: ")
 
 
+def is_listed(run: FlowRun) -> bool:
+    """Whether the page and the chat list a run. A standby's hourly refresh counts if it fails."""
+    is_routine = run.parameters.get("only_refresh") is True and run.state_type == "COMPLETED"
+    return not is_routine and run.deployment not in NOT_RECORDED
+
+
 def attempts(history: Sequence[RunState]) -> list[tuple[int, RunState]]:
     """Return the failed attempts in a run's history, oldest first, numbered from 1.
 

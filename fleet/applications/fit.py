@@ -38,12 +38,14 @@ class Host(NamedTuple):
     `backups` are Muster's repositories on its data disk. With `has_own_sites`, its nginx also
     serves something of the owner's. A pooled model gives up `pooled_mb` if `free_mb` is too little.
     `free_bytes` is the space for volumes on its system disk, `free_data_bytes` on its data disk.
+    A standby counts as a control node.
     """
 
     name: str
     free_mb: int = 0
     listeners: tuple[Listener, ...] = ()
     is_control_node: bool = False
+    is_standby: bool = False
     is_prepared: bool = False
     can_compose: bool = True
     used_folder: str = ""
@@ -60,7 +62,8 @@ def obstacles(application: Application, host: Host) -> Iterator[Text]:
     """Why the application cannot run on this machine, each with a way on."""
     machine, needed = host.name, application.memory_mb + RUNNER_MB
     if application.avoids_control_node and host.is_control_node:
-        yield Text("application-root-on-control-node", machine=machine)
+        key = "standby-root-application" if host.is_standby else "application-root-on-control-node"
+        yield Text(key, machine=machine)
     if not host.can_compose:
         yield Text("application-no-compose", machine=machine)
     if host.used_folder:

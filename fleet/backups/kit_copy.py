@@ -13,6 +13,7 @@ from fleet.backups import status
 from fleet.backups.repository import Repository, is_configured, repository_of
 from fleet.base.frozen import Frozen
 from fleet.base.messages import Text
+from fleet.cluster import standby_report
 from fleet.home.settings import Settings
 from fleet.home.state.reading import read_or_warn
 from standalone.base.atomic_files import atomic_write
@@ -80,7 +81,7 @@ def reminder(settings: Settings) -> str:
     """The last words of a set-up; empty if the owner has the kit."""
     with suppress(BackupFailed):  # a damaged kit has its own condition, and fails no deployment
         if is_due(settings):
-            return Text("kit-last-step").to("en")
+            return Text("kit-last-step", standby=standby_report.has_copy(settings)).to("en")
     return ""
 
 

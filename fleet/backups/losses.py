@@ -13,7 +13,8 @@ from fleet.backups.status import Status
 from fleet.backups.volume_status import Latest
 from fleet.base.frozen import Frozen
 from fleet.base.messages import Text, Worded
-from fleet.cluster import volumes
+from fleet.cluster import standby_report, volumes
+from fleet.cluster.standby_report import StandbyReport
 from fleet.cluster.volumes import Volume
 from fleet.home.settings import Settings
 from fleet.machines import data_disk
@@ -27,11 +28,13 @@ class DataLoss(Frozen):
     """What a volume would lose; without `volume`, Muster's home.
 
     The extent is `unknown` if the surviving backup is damaged, or its time is not recorded.
+    A `standby` is up to date, so the home loses only its runs, readings and audit log.
     """
 
     volume: str | None
     extent: Literal["changes", "all", "unknown"]
     since: datetime | None = None
+    standby: str = ""
 
 
 class Unsaved(Frozen):
@@ -86,6 +89,7 @@ def read(
         users=folder_users.read(settings),
         repositories=living,
         opened=[each.name for each in opened],
+        standby=standby_report.read(settings, fleet),
     )
     return [records.of_machine(each) for each in machines]
 
@@ -99,6 +103,7 @@ class _Records:
     users: Sequence[sharing.User]
     repositories: Sequence[Repository]
     opened: Sequence[str]
+    standby: StandbyReport | None
 
     def of_machine(self, machine: Machine | None) -> MachineLoss:
         name, has_home = machine.name if machine else None, places.is_own(machine)
@@ -156,6 +161,7 @@ class _Records:
             held=[each.name for each in held],
             opened=self.opened,
             users=users,
+            standby=self.standby,
         )
 
 
@@ -203,10 +209,12 @@ def decide(
     held: Collection[str],
     opened: Collection[str] | None = None,
     users: Sequence[sharing.User] = (),
+    standby: StandbyReport | None = None,
 ) -> MachineLoss:
     """The loss of a machine, with which the repositories in `held` die too. Pure.
 
-    The owner's recovery kit opens those in `opened`, by default all.
+    The owner's recovery kit opens those in `opened`, by default all. A standby that answers has
+    the whole kit.
     """
     left = {*repositories} - {*held}
 
@@ -227,7 +235,8 @@ def decide(
         copied_to=second if home.copy_saved_at or home.copied_at else None,
         copy_saved_at=home.copy_saved_at,
     )
-    within_reach = left.intersection(opened) if has_home and opened is not None else left
+    kept = _kept_by(standby)
+    within_reach = left if kept or not has_home or opened is None else left.intersection(opened)
     own = loss(None, of_home, within_reach)
     is_lost = own.extent == "all"
     lacks_kit = is_lost and loss(None, of_home, left).extent != "all"
@@ -236,7 +245,7 @@ def decide(
     data = [loss(each.name, latest.get(each.id, Latest()), usable) for each in here]
     return MachineLoss(
         machine=machine,
-        data=(own, *data) if has_home else tuple(data),
+        data=(kept or own, *data) if has_home else tuple(data),
         has_only_backups=lacks_kit or bool(held and home.saved_at and is_lost),
         lacks_kit=lacks_kit,
         unsaved=tuple(
@@ -244,6 +253,14 @@ def decide(
             for source, names in sharing.unsaved_on(users, machine).items()
         ),
     )
+
+
+def _kept_by(standby: StandbyReport | None) -> DataLoss | None:
+    """What the home loses in a takeover. None unless a standby answers, and has a whole copy."""
+    if not (standby and standby.rest_at) or standby.lag in {"unreachable", "incomplete"}:
+        return None
+    name = "" if standby.lag else standby.machine
+    return DataLoss(volume=None, extent="changes", since=standby.rest_at, standby=name)
 
 
 def sentence(loss: MachineLoss, zone: tzinfo) -> Text:
@@ -259,7 +276,8 @@ def sentence(loss: MachineLoss, zone: tzinfo) -> Text:
 def _sentence(loss: Loss, subject: str | Text, zone: tzinfo, unit: str) -> Text:
     parts = [
         Text(
-            f"backup-loss-{each.extent}",
+            "standby-loss" if each.standby else f"backup-loss-{each.extent}",
+            standby=each.standby,
             what=Text("backup-loss-volume", name=each.volume)
             if each.volume
             else Text("backup-loss-home"),

@@ -11,7 +11,8 @@ from fleet.backups.choice import Dated
 from fleet.backups.losses import MachineLoss, of_fleet, surviving
 from fleet.backups.repository import Repository, is_configured
 from fleet.base.frozen import Frozen
-from fleet.cluster import volumes
+from fleet.cluster import standby_report, volumes
+from fleet.cluster.standby_report import StandbyReport
 from fleet.cluster.volumes import Volume
 from fleet.home import control_node, todo
 from fleet.home.settings import Settings
@@ -95,6 +96,8 @@ class BackupOverview(Frozen):
     """The repositories that count for nothing, because their machine is dead or their disk gone."""
     setup_failure: str | None = None
     """Why the last set-up failed, until one succeeds or its entry in TODO.md is dismissed."""
+    standby: StandbyReport | None = None
+    standby_candidates: tuple[str, ...] = ()
 
 
 class BackupContents(Frozen):
@@ -112,6 +115,7 @@ class BackupContents(Frozen):
 def read(settings: Settings, listing: Listing, fleet: Sequence[Machine] = ()) -> BackupOverview:
     """Read the home's records. A record that is damaged leaves the others readable."""
     kit, rows, losses, problem = None, (), (), None
+    standby, candidates = None, ()
     try:
         kit = kit_copy.present_kit(settings) if is_configured(settings) else None
     except BackupFailed as error:
@@ -119,6 +123,8 @@ def read(settings: Settings, listing: Listing, fleet: Sequence[Machine] = ()) ->
     try:
         rows = _volumes(settings)
         losses = tuple(of_fleet(settings, fleet)) if fleet else ()
+        standby = standby_report.read(settings, fleet)
+        candidates = standby_report.candidates(settings, fleet)
     except SetupFailed as error:
         problem = problem or str(error)
     latest, entries = status.read(settings.home), ()
@@ -141,6 +147,8 @@ def read(settings: Settings, listing: Listing, fleet: Sequence[Machine] = ()) ->
         listing=listing,
         volumes=rows,
         losses=losses,
+        standby=standby,
+        standby_candidates=candidates,
         cluster=cluster_backups(settings),
         kit_downloaded_at=kit_copy.kept_at(settings.home, kit) if kit else None,
         lacks_kit=bool(kit and kit_copy.is_missing(settings.home, kit)),

@@ -12,7 +12,7 @@ from fleet.backups.repository import Repository
 from fleet.backups.volume_status import Latest
 from fleet.base.finding import Finding, id_of
 from fleet.base.host.addresses import is_real
-from fleet.cluster import volumes
+from fleet.cluster import standby_report, volumes
 from fleet.cluster.volumes import Volume
 from fleet.home.settings import Settings
 from fleet.machines.readings.records import Watched
@@ -42,7 +42,9 @@ def find(
     )
     with suppress(BackupFailed):  # then the backup fails, which has its own item
         if latest.saved_at and kit_copy.is_due(settings):
-            found.append(Finding(kind="kit_missing", severity="critical"))
+            is_copied = standby_report.has_copy(settings)
+            severity, values = "warning" if is_copied else "critical", {"standby": int(is_copied)}
+            found.append(Finding(kind="kit_missing", severity=severity, values=values))
     if recovery.is_stalled(settings):
         found.append(Finding(kind="backup_restore_unfinished"))
     of_volumes = _of_volumes(settings, session, {each.name for each in fleet}, now)

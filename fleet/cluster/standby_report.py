@@ -1,6 +1,5 @@
 """What the owner is told about the standby: which it is, how fresh, and how it takes over."""
 
-import socket
 from collections.abc import Sequence
 from datetime import datetime
 from functools import partial
@@ -9,20 +8,24 @@ from fleet.base.durations import exact_duration
 from fleet.base.frozen import Frozen
 from fleet.base.messages import Text, Worded
 from fleet.cluster import standby
-from fleet.cluster.standby import Lag
+from fleet.cluster.standby import Lag, Takeover
+from fleet.home import control_node
 from fleet.home.settings import Settings
 from fleet.machines.own_computer import own_machine
 from fleet.machines.records import Machine
+from fleet.machines.states import MachineState
 
 
-class Report(Frozen):
+class StandbyReport(Frozen):
     """The fields from `lag` on are those of `Freshness`; `since` is None before the first contact.
 
     `is_automatic`: the cluster allows a takeover without the owner, whenever the copy is fresh.
+    `is_off`: the machine has a planned downtime.
     """
 
     machine: str
     is_automatic: bool
+    is_off: bool = False
     lag: Lag = "incomplete"
     since: datetime | None = None
     detail: str = ""
@@ -30,19 +33,34 @@ class Report(Frozen):
     is_armed: bool = False
 
 
-def read(settings: Settings, fleet: Sequence[Machine]) -> Report | None:
+def read(settings: Settings, fleet: Sequence[Machine]) -> StandbyReport | None:
     """None without a standby. Raises DamagedFile."""
     if not (machine := standby.chosen(settings, fleet)):
         return None
     state = standby.freshness(settings)
     known = state.model_dump(exclude={"machine"}) if state and state.machine == machine.id else {}
     is_automatic = standby.is_automatic(machine, own_machine(fleet), fleet)
-    return Report(machine=machine.name, is_automatic=is_automatic, **known)
+    is_off = machine.health.downtime is not None
+    return StandbyReport(machine=machine.name, is_automatic=is_automatic, is_off=is_off, **known)
 
 
-def control_name() -> str:
-    """A control node's name in Muster is its hostname."""
-    return socket.gethostname()
+def has_copy(settings: Settings) -> bool:
+    """Whether a standby has got a whole copy, and with it the recovery kit."""
+    state = standby.freshness(settings) if (settings.home / standby.CHOICE).exists() else None
+    return bool(state and state.rest_at and state.lag != "incomplete")
+
+
+def candidates(settings: Settings, fleet: Sequence[Machine]) -> tuple[str, ...]:
+    """The names of the machines that could become the standby; none under `up`."""
+    if not control_node.addresses():
+        return ()
+    taken = (own_machine(fleet), standby.chosen(settings, fleet))
+    return tuple(x.name for x in fleet if x.state is MachineState.READY and x not in taken)
+
+
+def follows(settings: Settings) -> list[Text]:
+    """For the plan of an update or a rollback."""
+    return [Text("standby-follows-update")] if (settings.home / standby.CHOICE).exists() else []
 
 
 def how(settings: Settings, machine: str, *, is_automatic: bool) -> Text:
@@ -50,31 +68,46 @@ def how(settings: Settings, machine: str, *, is_automatic: bool) -> Text:
     return Text(
         "standby-automatic" if is_automatic else "standby-by-hand",
         machine=machine,
-        host=control_name(),
+        host=control_node.name(),
         patience=Worded(partial(exact_duration, settings.takeover_after)),
     )
 
 
-def sentences(settings: Settings, report: Report | None) -> list[Text]:
-    """The answer to "what happens if the control node dies?"."""
+def sentences(settings: Settings, report: StandbyReport | None) -> list[Text]:
+    """The answer to "what happens if the control node dies?", with the last takeover."""
+    lines = _present(settings, report)
+    if last := standby.last_takeover(settings):
+        words = takeover_words(settings, last)
+        lines.append(Text("standby-last-takeover", former=last.former, **words))
+    return lines
+
+
+def takeover_words(settings: Settings, takeover: Takeover) -> dict[str, str]:
+    """Its local times, and this computer's name."""
+    times = {"at": takeover.at, "recent_at": takeover.recent_at, "rest_at": takeover.rest_at}
+    words = {name: local_time(settings, moment) for name, moment in times.items()}
+    return words | {"host": control_node.name()}
+
+
+def _present(settings: Settings, report: StandbyReport | None) -> list[Text]:
     if report is None:
         return [Text("standby-none"), Text("standby-offer")]
-    words = {"machine": report.machine, "host": control_name()}
+    words = {"machine": report.machine, "host": control_node.name()}
     lines = [Text("standby-is", **words)]
+    if report.is_off:
+        return [*lines, Text("standby-off")]
     if report.lag:
         since = local_time(settings, report.since) if report.since else "none"
-        lines.append(Text("standby-lags", since=since, reason=reason(report.lag)))
+        reason = Text(f"standby-lag-{report.lag.replace('_', '-')}")
+        lines.append(Text("standby-lags", since=since, reason=reason))
     else:
         lines.append(Text("standby-fresh"))
-    if report.rest_at:
-        lines.append(Text("standby-rest", time=local_time(settings, report.rest_at)))
+    if not report.rest_at:
+        return lines
+    lines.append(Text("standby-rest", time=local_time(settings, report.rest_at)))
     if report.is_automatic and not report.is_armed:
         return [*lines, Text("standby-not-armed", **words)]
     return [*lines, how(settings, report.machine, is_automatic=report.is_automatic)]
-
-
-def reason(lag: Lag) -> Text:
-    return Text(f"standby-lag-{lag.replace('_', '-')}")
 
 
 def local_time(settings: Settings, moment: datetime) -> str:

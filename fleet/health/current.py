@@ -1,7 +1,8 @@
 """The one place where conditions are computed. Every entrance and the notifier ask here."""
 
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime
 
@@ -9,10 +10,12 @@ from sqlalchemy.orm import Session
 
 from fleet.applications import layers
 from fleet.backups import problems, replacement, volume_problems
+from fleet.backups import status as backup_status
 from fleet.base.finding import Finding
-from fleet.cluster import servers
+from fleet.cluster import servers, standby, standby_report, volumes
 from fleet.health.conditions import Condition, Mute, Status, conditions
 from fleet.health.rules import absence, muster, requests, silence, units
+from fleet.health.rules import standby as of_standby
 from fleet.health.stored import alerts, mutes, watches
 from fleet.home import active, todo
 from fleet.home.settings import Settings
@@ -20,6 +23,7 @@ from fleet.machines.cluster_label import LABEL
 from fleet.machines.readings.records import Watched
 from fleet.machines.registry import health, machines
 from standalone.base import locks
+from standalone.base.errors import SetupFailed
 
 
 @dataclass(frozen=True)
@@ -56,6 +60,7 @@ def snapshot(
         *(finding for each in watched for finding in each.findings),
         *problems.find(settings, session, fleet, now),
         *layers.findings(settings),
+        *_of_standby(session, settings, fleet, now, started_at),
         *requests.waiting_approvals(alerts.approvals(session, now), delay),
         *requests.failed_setups(fleet, failed),
         *failed,
@@ -91,6 +96,32 @@ def status(
             )
         ),
     )
+
+
+def _of_standby(
+    session: Session,
+    settings: Settings,
+    fleet: Sequence[Watched],
+    now: datetime,
+    started_at: datetime | None,
+) -> Iterator[Finding]:
+    has_choice = (settings.home / standby.CHOICE).exists()
+    with suppress(SetupFailed):  # a damaged file must not stop the other notifications
+        report = standby_report.read(settings, machines.listing(session)) if has_choice else None
+        # After a start, the first contact and the first refresh are still to come.
+        if report and started_at and now - started_at >= of_standby.PATIENCE:
+            saved_at = backup_status.read(settings.home).saved_at
+            is_refreshing = locks.is_held(settings.locks_dir / "standby.lock")
+            yield from of_standby.stale(report, saved_at, now, is_refreshing=is_refreshing)
+        if last := standby.last_takeover(settings):
+            yield from of_standby.took_over(
+                last,
+                now,
+                standby_report.takeover_words(settings, last),
+                has_standby=report is not None,
+                is_back=any(x.name == last.former and x.health.status == "online" for x in fleet),
+                has_applications=bool(volumes.read(settings).on(last.former)),
+            )
 
 
 def _advised(session: Session, settings: Settings, findings: Sequence[Finding]) -> list[Finding]:

@@ -14,6 +14,7 @@ StepName = Literal[
     "control-node",
     "backup",
     "kit",
+    "standby",
     "model",
     "room",
     "application",
@@ -43,6 +44,8 @@ class Progress(Frozen):
     """The control node's name, if it is one of the machines."""
     has_data_disk: bool = False
     """Whether `own_machine` has one."""
+    has_standby: bool = False
+    standby_candidates: tuple[str, ...] = ()
 
 
 class Step(Frozen):
@@ -50,6 +53,7 @@ class Step(Frozen):
 
     Only a browser knows whether it trusts the CA with this `fingerprint`, so `certificate` is
     always open. `backup` names the control node as `machine`, whose data disk could keep backups.
+    `standby` has the machines that can be chosen as `candidates`.
     """
 
     name: StepName
@@ -58,6 +62,7 @@ class Step(Frozen):
     machine: str = ""
     has_data_disk: bool = False
     can_restore: bool = False
+    candidates: tuple[str, ...] = ()
 
 
 def progress_of(
@@ -90,6 +95,7 @@ def checklist(progress: Progress | None, *, has_model: bool, fingerprint: str = 
         **({"control-node": False} if progress and progress.can_move else {}),
         "backup": (progress.is_backed_up or progress.has_backup) if progress else None,
         "kit": progress.has_backup if progress else None,
+        **({"standby": progress.has_standby} if progress and _can_stand_by(progress) else {}),
         "model": has_model or (None if progress is None else False),
         "room": progress.has_room if progress else None,
         "application": progress.has_application if progress else None,
@@ -97,6 +103,7 @@ def checklist(progress: Progress | None, *, has_model: bool, fingerprint: str = 
     }
     details: dict[StepName, dict[str, Any]] = {"certificate": {"fingerprint": fingerprint}}
     if progress:
+        details["standby"] = {"candidates": progress.standby_candidates}
         details["backup"] = {
             "machine": progress.own_machine,
             "has_data_disk": progress.has_data_disk,
@@ -110,3 +117,7 @@ def checklist(progress: Progress | None, *, has_model: bool, fingerprint: str = 
         )
         for name, is_done in known.items()
     ]
+
+
+def _can_stand_by(progress: Progress) -> bool:
+    return progress.has_standby or bool(progress.standby_candidates)

@@ -6,7 +6,7 @@ from fastapi import APIRouter
 
 from fleet.backups import overview, page_restore
 from fleet.base.host.addresses import is_real, own_addresses
-from fleet.cluster import credentials
+from fleet.cluster import credentials, standby, standby_report
 from fleet.cluster.jobs import names as job_names
 from fleet.health.first_steps import Progress, progress_of
 from fleet.home import control_node
@@ -31,6 +31,7 @@ def show_first_steps(services: Use) -> Progress:
         # A control node's address may have changed since it was registered.
         name = {socket.gethostname()} if control_node.addresses() else set()
         own = next((machines.get(session, each) for each in names if each in name), None)
+        fleet = machines.listing(session) if name else []
     backups = overview.read(settings, overview.Listing())
     is_backed_up = bool(backups.backup.succeeded_at) and not backups.is_only_local
     others = {address for _, address, _ in ready if address} - own_addresses()
@@ -47,6 +48,8 @@ def show_first_steps(services: Use) -> Progress:
         own_machine=own.name if own else "",
         has_data_disk=bool(own and own.data_disk),
         has_application=bool(job_names.applications(settings.home)),
+        has_standby=standby.chosen(settings, fleet) is not None,
+        standby_candidates=standby_report.candidates(settings, fleet),
         can_move=not name and is_real(others, settings.lab_subnet),
     )
 

@@ -55,6 +55,7 @@ _SCHEDULE = Schedule(
 )
 _PREFECT = "clients.prefect.client"
 _MOVING = "catalogue.home.previews.moving"
+_STANDBY = "catalogue.home.previews.standby"
 _REPLACING = "catalogue.cluster.previews.replacing"
 
 
@@ -158,6 +159,14 @@ CASES = {
         {"machine": "node-4"},
         given={"machine": "node-4"},
         fakes={f"{_MOVING}.check_move": None, f"{_MOVING}.preview": ["It moves."]},
+    ),
+    "keep_standby": Case(
+        {"machine": "node-4"},
+        "node-4",
+        fakes={f"{_STANDBY}.check_standby": None, f"{_STANDBY}.preview": ["It stands by."]},
+    ),
+    "remove_standby": Case(
+        given={}, fakes={"fleet.cluster.standby.chosen": SimpleNamespace(name="node-4")}
     ),
     "create_key": Case(line="tablet --role viewer"),
     "revoke_key": Case({"name": "viewer"}, "viewer"),

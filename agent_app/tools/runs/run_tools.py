@@ -30,7 +30,7 @@ from catalogue.plans import PLAN_FLOW, PLAN_TOOL, Step
 from catalogue.requests import Request, title
 from catalogue.schemas import ACCEPTANCE
 from clients.prefect.client import AsyncPrefect
-from clients.prefect.failures import NOT_RECORDED, reason_of
+from clients.prefect.failures import is_listed, reason_of
 from clients.prefect.responses import (
     FAILED_STATES,
     FINAL_STATES,
@@ -176,7 +176,7 @@ class RunTools(ToolSet):
 
     async def _runs(self) -> list[FlowRun]:
         runs = await self.prefect.recent_runs(limit=_LOOKED_AT)
-        return [run for run in runs if run.deployment not in NOT_RECORDED]
+        return [run for run in runs if is_listed(run)]
 
     async def _describe(self, given: Arguments) -> Preview:
         run = await self.prefect.run(given["run"])

@@ -80,7 +80,7 @@ function ConditionItem({ condition }) {
   const { id, machine, text, summary, since, evidence, remedies, entry, muted_until: until } = condition;
   const operations = useOperations().data;
   const advice = entry ? summary.replace(`${entry.step}: `, "") : remedies.advice;
-  const canMute = !entry && !["stepped_down", "term_damaged", "trial_copy"].includes(condition.kind);
+  const canMute = !entry && !["cut_off", "stepped_down", "term_damaged", "trial_copy"].includes(condition.kind);
   const raw = [summary !== text && text, evidence].filter(Boolean).join("\n");
   return h(
     Item,

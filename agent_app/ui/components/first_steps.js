@@ -10,6 +10,7 @@ import { button, link } from "./controls.js";
 import { badge, card, Item } from "./layout.js";
 import { askForKit } from "./recovery_kit.js";
 import { RestoreNews } from "./restore_progress.js";
+import { standbyButton } from "./standby.js";
 
 /** @typedef {Api["Step"]} Step */
 
@@ -33,6 +34,7 @@ const STEPS = {
   "control-node": ["machines", []],
   backup: ["backups", async () => (await dialogs()).chooseBackupPlace()],
   kit: ["attach", askForKit],
+  standby: ["machines", []],
   model: ["models", ["models"]],
   room: ["rooms", ["rooms"]],
   application: ["applications", ["deploy"]],
@@ -64,6 +66,7 @@ function useTrusted() {
 function startButton(step, kind) {
   const [, how] = STEPS[step.name];
   if (step.name === "control-node") return h(MoveButton, { kind });
+  if (step.name === "standby") return standbyButton(step.candidates ?? [], kind);
   if (Array.isArray(how)) return link(how, t("set-up"), `button ${kind}`);
   return button(t(step.name === "kit" ? "first.download" : "set-up"), () => how(step), kind);
 }

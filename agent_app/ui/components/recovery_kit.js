@@ -58,11 +58,12 @@ on("resync", () => {
 /** Above every view, wherever the set-up began. Neither a mute nor a hidden checklist removes it. */
 export function KitReminder() {
   const { attention = [], muted = [] } = useConditions().data ?? {};
-  if (![...attention, ...muted].some(({ kind }) => kind === "kit_missing")) return null;
+  const missing = [...attention, ...muted].find(({ kind }) => kind === "kit_missing");
+  if (!missing) return null;
   return h(
     "div",
     { id: "kit-reminder", class: "note warn row" },
-    span("grow", t("kit.reminder")),
+    span("grow", t(missing.severity === "critical" ? "kit.reminder" : "standby.kit-reminder")),
     button(t("kit.take"), askForKit, "primary"),
   );
 }

@@ -10,6 +10,7 @@ import { Age, badge, card, empty, errorNote, heading, loaded, stat, twoLines, up
 import { dialog } from "../components/overlays.js";
 import { askForKit } from "../components/recovery_kit.js";
 import { runTitle } from "../components/runs.js";
+import { standbyCard } from "../components/standby.js";
 import { table } from "../components/table.js";
 import { backupsOf, deletedCard, filesButton, LinkedRestore, restoreButton } from "../components/volume_backups.js";
 import { div, h, span } from "../lib/dom.js";
@@ -210,8 +211,9 @@ function lost(loss) {
     return div("", h("strong", null, t("backups.loss-kit", { what })));
   }
   const all = "disk" in loss ? "backups.loss-all-disk" : "backups.loss-all";
-  const lines = data.map(({ volume, extent, since }) => {
+  const lines = data.map(({ volume, extent, since, standby }) => {
     const what = volume ? visible(volume) : t("backups.loss-home");
+    if (since && standby) return div("", t("standby.loss", { machine: standby, time: moment(since) }));
     if (since) return div("", t("backups.loss-changes", { what, time: moment(since) }));
     return div("", h("strong", null, t(extent === "all" ? all : "backups.loss-unknown", { what })));
   });
@@ -293,7 +295,7 @@ const recovery = state =>
         h("p", null, t("backups.kit-help")),
         isOperator() && div("row", button(t("backups.kit-download"), askForKit, state.lacks_kit ? "primary" : "")),
       ],
-      state.is_control_node && h("p", null, t("backups.restore-stick")),
+      state.is_control_node && h("p", null, t(state.standby ? "standby.restore" : "backups.restore-stick")),
       h("p", null, t(state.is_control_node ? "backups.restore-node" : "backups.restore-muster")),
       h(Copyable, { text: `${state.is_control_node ? "sudo " : ""}muster backup restore recovery_kit.json` }),
       h("p", null, link(["manual", "backup"], t("nav.manual"))),
@@ -359,7 +361,7 @@ export function Backups() {
         "columns",
         (state.repository || state.cluster.length > 0) &&
           div("stack", state.repository && stored(state), h(RecentRuns, null)),
-        div("stack", recovery(state), h(ClusterBackups, { state })),
+        div("stack", standbyCard(state), recovery(state), h(ClusterBackups, { state })),
       ),
     ]),
   ];

@@ -20,7 +20,7 @@ from agent_app.web.api.wording import (
 )
 from agent_app.web.context import Services, Use
 from clients.errors import Refused, ServiceUnreachable
-from clients.prefect.failures import NOT_RECORDED, reason_of, without_own_traceback
+from clients.prefect.failures import is_listed, reason_of, without_own_traceback
 from clients.prefect.responses import (
     FAILED_STATES,
     MACHINE_TAG,
@@ -117,7 +117,7 @@ async def runs(
         return []
     if len(found) == limit:
         link_next_page(request, response, offset=offset + limit)
-    shown = [run for run in found if run.deployment not in NOT_RECORDED]
+    shown = [run for run in found if is_listed(run)]
     return await services.on_main(summaries(services, shown))
 
 

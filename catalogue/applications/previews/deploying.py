@@ -15,7 +15,7 @@ from fleet.applications.compose.application import Application
 from fleet.applications.compose.privileges import joined
 from fleet.applications.job_files import JobFile
 from fleet.base.messages import LANGUAGES, Text
-from fleet.cluster import servers
+from fleet.cluster import servers, standby
 from fleet.cluster.jobs import names as job_names
 from fleet.cluster.jobs.deployments import NO_SET_UP, Plan, SetUp
 from fleet.home.settings import Settings
@@ -73,10 +73,15 @@ def review(
 
 
 def _is_for_control_node(cluster: Cluster, application: Application) -> bool:
-    """Whether it has no other machine. It never goes there just because the others are busy."""
+    """Whether it has no other machine. It never goes there just because the others are busy.
+
+    The standby has the same keys, but counts only if the owner names it.
+    """
     volume = placing.volume_of(cluster, application.name)
     wanted = volume.machine if volume else application.machine
     machines = [cluster.machine(wanted)] if wanted else servers.members(cluster.fleet)
+    if wanted and standby.chosen(cluster.settings, machines):
+        return True
     return [each.name for each in machines or cluster.fleet] == [control_node(cluster.fleet)]
 
 

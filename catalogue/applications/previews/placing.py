@@ -10,6 +10,7 @@ from functools import partial
 from typing import NamedTuple
 
 from catalogue.applications.previews import first_application, shared_folders
+from catalogue.home.previews.moving import own_ports
 from catalogue.models.previews import pool_room
 from catalogue.operation import Cluster, refusal
 from clients.cluster.nomad_jobs import Jobs
@@ -29,7 +30,7 @@ from fleet.applications.summary import KnownFolder, Summary, summary_of, web_of
 from fleet.backups import folder_users, losses, volume_status
 from fleet.backups.repository import is_configured, is_on, is_this_computer, repository_of
 from fleet.base.messages import Detail, Text, Worded
-from fleet.cluster import servers, volumes
+from fleet.cluster import servers, standby, volumes
 from fleet.cluster.jobs import names as job_names
 from fleet.cluster.jobs.deployments import NO_SET_UP, JobState, Plan, SetUp, is_musters
 from fleet.home.own_names import mdns_choices
@@ -328,6 +329,7 @@ def _best(
     The machines are asked in batches, likely ones first, until one has no cost.
     """
     name, own = application.name, control_node(cluster.fleet)
+    spare = standby.chosen(cluster.settings, cluster.fleet)
     placement, free, jobs = volumes.read(cluster.settings), load.free, load.jobs
     record = records.read(cluster.settings.home, name)
     replaced = bridges(record.present.application) if record else {}
@@ -362,8 +364,9 @@ def _best(
             is_prepared=host.is_prepared and len(unmet) == len(lacking),
             free_mb=free[host.name].free_mb,
             pooled_mb=free[host.name].pooled_mb,
-            listeners=_listeners(cluster, host, jobs, name),
-            is_control_node=host.name == own,
+            listeners=_listeners(cluster, host, jobs, name, is_standby=machine == spare),
+            is_control_node=host.name == own or machine == spare,
+            is_standby=machine == spare,
             folders=(volume_folder(machine, name), *others),
             backups=backups if host.name == own else (),
             routes=tuple(each for each in host.routes if each.device not in replaced),
@@ -397,9 +400,12 @@ def _best(
 
 
 def _listeners(
-    cluster: Cluster, host: fit.Host, jobs: list[JobState], name: str
+    cluster: Cluster, host: fit.Host, jobs: list[JobState], name: str, *, is_standby: bool
 ) -> tuple[fit.Listener, ...]:
-    """Add the ports that Nomad has given to other jobs, and leave out the application's own."""
+    """Add the ports that Nomad has given to other jobs, and leave out the application's own.
+
+    A standby's ports are free now, but it needs them for a takeover.
+    """
     here = [(job.name, x) for job in jobs for x in job.allocations if x.machine == host.name]
     given = [
         fit.Listener(protocol, "", int(address.rpartition(":")[2]), job)
@@ -410,4 +416,6 @@ def _listeners(
     own = {each.port for each in given if each.owner == name}
     if own and (record := records.read(cluster.settings.home, name)):
         own |= {each.published for each in record.present.application.ports}
+    reserved = own_ports(cluster.settings) if is_standby else ()
+    given += [fit.Listener("tcp", "", port, "Muster") for port in reserved]
     return tuple(each for each in (*host.listeners, *given) if each.port not in own)

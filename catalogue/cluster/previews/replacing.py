@@ -27,7 +27,7 @@ from fleet.backups.overview import cluster_backups, cluster_folder
 from fleet.backups.replacement import Fate, Lost, Rebuild
 from fleet.backups.repository import Repository, is_configured, is_on, keepers, repository_of
 from fleet.base.messages import Text, paragraphs
-from fleet.cluster import servers, volumes
+from fleet.cluster import servers, standby, volumes
 from fleet.home.settings import Settings
 from fleet.machines.records import Machine
 from fleet.rooms.overview import names_on
@@ -62,7 +62,9 @@ def look(cluster: Cluster, name: str) -> Outage:
     """Raises MusterError unless this is a dead member that others can replace."""
     settings, dead = cluster.settings, cluster.machine(name)
     if dead.name == control_node(cluster.fleet):
-        raise refusal("replace-control-node", machine=dead.name)
+        spare = standby.chosen(settings, cluster.fleet)
+        key = "standby-replaces-control-node" if spare else "replace-control-node"
+        raise refusal(key, machine=dead.name, standby=spare and spare.name)
     if not servers.members([dead]):
         raise refusal("replace-no-member", machine=dead.name)
     if _answers(settings, dead):

@@ -26,7 +26,7 @@ from standalone.updater.source import source_of, upstream_of
 
 Purpose = Literal["move", "standby"]
 _HTTP, _HTTPS = 80, 443
-_PORTS = (_HTTP, _HTTPS, 4200, 8000, 8100)
+_PORTS = (4200, 8000, 8100)
 # Estimates. A PC with 2 GB reports a little less.
 _DISK_GB, _MEMORY_GB = 4, 1.7
 _LOOK = r"""
@@ -78,6 +78,11 @@ def check_host(
     check_facts(settings, machine.name, output, jobs, purpose)
 
 
+def own_ports(settings: Settings) -> tuple[int, ...]:
+    """The TCP ports that a control node needs, besides those of nginx."""
+    return (*_PORTS, settings.lan_https_port, settings.lan_http_port)
+
+
 def _jobs_by_port(cluster: Cluster, name: str) -> dict[int, str]:
     """The ports that Nomad has given out on a machine; empty if it does not answer."""
     with suppress(MusterError):
@@ -121,7 +126,7 @@ def check_facts(
         raise refuse("move-memory", f"{gigabytes('memory'):.1f}")
     if gigabytes("free") < _DISK_GB:
         raise refuse("move-disk", f"{gigabytes('free'):.1f}")
-    needed = (*_PORTS, settings.lan_https_port, settings.lan_http_port)
+    needed = (_HTTP, _HTTPS, *own_ports(settings))
     shared = {_HTTP, _HTTPS} if "redirect" in facts else {_HTTPS}
     taken = {
         each.port: each.process or "?"

@@ -37,7 +37,7 @@ def check_standby(settings: Settings, machine: Machine, fleet: Sequence[Machine]
 
 def preview(settings: Settings, machine: Machine, fleet: Sequence[Machine]) -> list[Text]:
     present, own = standby.chosen(settings, fleet), own_machine(fleet)
-    words = {"machine": machine.name, "host": standby_report.control_name()}
+    words = {"machine": machine.name, "host": control_node.name()}
     keys = ["standby-holds-keys", "standby-installs", "standby-follows"]
     keys += ["standby-has-screen"] if control_node.has_console() else []
     lines = [Text(key, **words) for key in keys]
@@ -58,7 +58,7 @@ def _root_applications(settings: Settings, machine: str) -> list[str]:
 
 def _left_behind(settings: Settings, own: Machine | None) -> Iterator[Text]:
     """What stays with the control node when the standby takes over."""
-    host = standby_report.control_name()
+    host = control_node.name()
     if settings.domain:
         yield Text("standby-left-domain", domain=settings.domain, host=host)
     if control_node.has_own_network():
@@ -66,15 +66,13 @@ def _left_behind(settings: Settings, own: Machine | None) -> Iterator[Text]:
     here = {None, own.id} if own else {None}
     named = {
         "rooms": [each.name for each in rooms.read(settings).values() if each.machine in here],
-        "backups": [
-            each.name
-            for each in losses.repositories(settings)
-            if repository.is_local(each) or (own and repository.is_on(each, own))
-        ],
         "applications": [each.name for each in volumes.read(settings).on(host)],
     }
     for kind, names in named.items():
         if names:
             yield Text(f"standby-left-{kind}", names=", ".join(names), count=len(names), host=host)
+    both = losses.repositories(settings)
+    if held := [x for x in both if repository.is_local(x) or (own and repository.is_on(x, own))]:
+        yield Text("standby-left-backups", host=host, all=held == both)
     if host in pool_room.machines(settings):
         yield Text("standby-left-pool", host=host)

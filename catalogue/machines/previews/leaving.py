@@ -5,10 +5,12 @@ from collections.abc import Iterator
 from contextlib import suppress
 
 from catalogue.disturbance import Disturbance
+from catalogue.operation import refusal
 from clients.cluster.connection import present
 from fleet.backups.overview import shown_address
 from fleet.backups.repository import is_on, own_kit, repository_of
 from fleet.base.messages import Text, paragraphs
+from fleet.cluster import standby
 from fleet.cluster.servers import members
 from fleet.home.settings import Settings
 from fleet.machines.cluster_label import LABEL
@@ -22,10 +24,15 @@ def retirement(settings: Settings, machine: Machine) -> Disturbance:
 
 
 def retirement_preview(settings: Settings, machine: Machine, *, drains: bool) -> Text:
+    """Raises InvalidRequest for a standby that answers: its keys can still be deleted."""
+    is_standby = standby.chosen(settings, [machine]) is not None
+    if is_standby and machine.health.status != "offline":
+        raise refusal("standby-retired", machine=machine.name)
     way = ("drained" if drains else "undrained") if LABEL in machine.labels else "outside"
     address = machine.address or Text("member-no-address")
     plan = Text("member-remove-plan", machine=machine.name, address=address, way=way)
-    return paragraphs([plan, *_of_repository(settings, machine)])
+    keys = [Text("standby-retired-offline", machine=machine.name)] if is_standby else []
+    return paragraphs([plan, *keys, *_of_repository(settings, machine)])
 
 
 def _of_repository(settings: Settings, machine: Machine) -> Iterator[Text]:

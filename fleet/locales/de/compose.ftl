@@ -107,7 +107,7 @@ compose-audit = { $verb ->
 
 ## Its machine
 
-compose-control-node = Auf dem Steuerrechner kann sie
+compose-control-node = Auf dem Steuer- oder Ersatzrechner kann sie
 compose-exposes = { $kind ->
         [privileged] jede Festplatte und jedes Gerät lesen und beschreiben, und den Kernel ändern (privileged)
         [network] jeden Port öffnen, den Netzverkehr mitlesen und Musters Dienste auf Loopback erreichen (Host-Netz)

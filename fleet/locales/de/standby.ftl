@@ -18,8 +18,11 @@ standby-left-rooms = { $count ->
         [one] Der Raum { $names } hängt an { $host } und bleibt
        *[other] Die Räume { $names } hängen an { $host } und bleiben
     } stumm.
-standby-left-backups = Die Sicherungen in { $names } liegen auf { $host } und sind nicht erreichbar.
-standby-left-applications = Die Anwendungen auf { $host } ({ $names }) stehen still, bis du „muster machine replace { $host }“ genehmigst.
+standby-left-backups = { $all ->
+        [1] Alle Sicherungen liegen in einem Ordner oder auf einer Platte von { $host } und sind nicht erreichbar. Bewahre eine Kopie auf einem anderen PC auf.
+       *[0] Das Sicherungsziel in einem Ordner oder auf einer Platte von { $host } ist nicht erreichbar. Das andere bleibt.
+    }
+standby-left-applications = Die Anwendungen auf { $host } ({ $names }) stehen still, bis er zurück ist oder du ihn ersetzt.
 standby-left-pool = Das verteilte Modell braucht { $host }. Es stoppt, und ein kleineres Modell antwortet.
 standby-left-bookmarks = Lesezeichen mit der IP-Adresse von { $host }. Nutze Musters .local-Namen.
 standby-removes = Musters Kopie und alle Schlüssel auf { $machine } werden gelöscht; er bleibt einer deiner Rechner. Fällt danach der Steuerrechner aus, brauchst du einen freien PC, eine Sicherung und das Notfallpaket.
@@ -30,7 +33,7 @@ standby-needs-control-node = Nur ein Steuerrechner kann einen Ersatzrechner habe
 standby-needs-control-node-remedy = Ziehe es zuerst auf einen PC um, der immer läuft: muster control-node move { $machine }
 standby-is-control-node = { $machine } ist selbst der Steuerrechner.
 standby-is-control-node-remedy = Wähle einen anderen Rechner.
-standby-runs-root = Der Ersatzrechner hat alle Schlüssel, und Anwendungen auf { $machine } haben root-Rechte: { $names }.
+standby-runs-root = Der Ersatzrechner hat alle Schlüssel, und Anwendungen auf { $machine } haben Root-Rechte: { $names }.
 standby-runs-root-remedy = Wähle einen anderen Rechner oder ziehe sie zuerst um: muster volume move { $first } --to MACHINE
 standby-has-muster = { $machine } hat ein eigenes Muster ({ $found }), das dabei ersetzt würde.
 standby-has-muster-remedy = Wähle einen anderen Rechner. Ist es dein früherer Steuerrechner, lass ihn an, bis er zurückgetreten ist, und versuche es erneut.
@@ -54,6 +57,20 @@ standby-lag-other-version = Er hat eine andere Version von Muster oder andere Ei
 standby-lag-incomplete = Er hat noch keine vollständige Kopie
 standby-rest = Seine Kopie der Läufe, der Messwerte und des Audit-Protokolls ist vom { $time }.
 standby-not-armed = Zurzeit würde er nicht von selbst übernehmen. Fällt { $host } aus, schalte ihn aus und führe auf { $machine } aus: sudo muster take-over
+standby-off = Er ist absichtlich aus. Bis er wieder läuft, veraltet seine Kopie, und niemand übernimmt.
+standby-last-takeover = { $host } hat am { $at } von { $former } übernommen. Verloren gingen die Änderungen an Erinnerungen, Listen, Gemerktem, Schlüsseln und Räumen seit { $recent_at } sowie Läufe, Messwerte und das Audit-Protokoll seit { $rest_at }.
+
+## In other plans and answers
+
+standby-loss = Läufe, Messwerte und das Audit-Protokoll seit { $time } (den Rest von Musters Daten hat der Ersatzrechner { $standby })
+standby-follows-update = Der Ersatzrechner folgt danach von selbst. Bis dahin übernimmt er nicht von selbst.
+standby-disturbed = { $machine } ist der Ersatzrechner. Bis er zurück und aktuell ist, übernimmt niemand, wenn der Steuerrechner ausfällt.
+standby-retired = { $machine } ist der Ersatzrechner, und auf seiner Platte liegen alle Schlüssel.
+standby-retired-remedy = Entferne zuerst den Ersatzrechner; das löscht sie: muster control-node standby --remove
+standby-retired-offline = { $machine } ist der Ersatzrechner und antwortet nicht, deshalb bleiben alle Schlüssel auf seiner Platte. Lösche oder zerstöre sie, bevor sie das Haus verlässt. Danach gibt es keinen Ersatzrechner.
+standby-replaces-control-node = { $machine } ist der Steuerrechner. Fällt er aus, tritt sein Ersatzrechner { $standby } an seine Stelle.
+standby-replaces-control-node-remedy = Um jetzt zu übergeben, schalte { $machine } aus und führe auf { $standby } aus: sudo muster take-over
+standby-root-application = { $machine } ist der Ersatzrechner und hat alle Schlüssel, und die Freigabe dieser Anwendung umfasst dort keine Root-Rechte. Um sie zu erlauben, wähle ihn als Maschine; stelle sie vor einem Umzug mit dem Label muster.control_node=true bereit.
 
 ## On the standby itself
 
@@ -78,7 +95,7 @@ standby-here-slow-remedy = Sie läuft von selbst weiter. Einzelheiten: journalct
 standby-here-done = Muster läuft jetzt auf diesem PC: { $url }/
 standby-plan-becomes = Dieser PC wird dauerhaft Steuerrechner anstelle von { $host }. Schalte { $host } vorher aus: Ist er nur vom Netz getrennt, würden beide handeln, bis sie sich wieder erreichen.
 standby-plan-loses = Du verlierst Änderungen an Erinnerungen, Listen, Gemerktem, Schlüsseln und Räumen seit { $recent } sowie Läufe, Messwerte und das Audit-Protokoll seit { $rest }.
-standby-plan-after = Offene Genehmigungen verfallen. Anwendungen auf { $host } stehen still, bis du jenen Rechner ersetzt. Danach gibt es keinen Ersatzrechner.
+standby-plan-after = Offene Freigaben verfallen. Anwendungen auf { $host } stehen still, bis du jenen Rechner ersetzt. Danach gibt es keinen Ersatzrechner.
 
 ## Notifications from the standby
 

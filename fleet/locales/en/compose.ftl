@@ -107,7 +107,7 @@ compose-audit = { $verb ->
 
 ## Its machine
 
-compose-control-node = On the control node, it can
+compose-control-node = On the control node or its standby, it can
 compose-exposes = { $kind ->
         [privileged] read and write every disk and device, and change the kernel (privileged)
         [network] open any port, read the network's traffic, and reach Muster's services on loopback (host network)

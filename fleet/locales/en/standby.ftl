@@ -18,8 +18,11 @@ standby-left-rooms = { $count ->
         [one] The room { $names } is on { $host }, and stays
        *[other] The rooms { $names } are on { $host }, and stay
     } silent.
-standby-left-backups = The backups in { $names } are on { $host }, and out of reach.
-standby-left-applications = The applications on { $host } ({ $names }) are down until you approve “muster machine replace { $host }”.
+standby-left-backups = { $all ->
+        [1] All backups are in a folder or on a disk of { $host }, so they are out of reach. Keep a copy on another PC.
+       *[0] The backup repository in a folder or on a disk of { $host } is out of reach. The other one remains.
+    }
+standby-left-applications = The applications on { $host } ({ $names }) are down until it is back, or you replace that machine.
 standby-left-pool = The pooled model needs { $host }. It stops, and a smaller model answers.
 standby-left-bookmarks = Bookmarks with the IP address of { $host }. Use Muster's .local name.
 standby-removes = Muster's copy and all keys on { $machine } are deleted; it stays a machine of the fleet. If the control node then dies, you need a spare PC, a backup and the recovery kit.
@@ -54,6 +57,20 @@ standby-lag-other-version = it has another version of Muster, or other settings
 standby-lag-incomplete = it has no complete copy yet
 standby-rest = Its copy of the runs, readings and audit log is from { $time }.
 standby-not-armed = At present it would not take over by itself. If { $host } dies, switch it off, then run on { $machine }: sudo muster take-over
+standby-off = It is off on purpose. Until it is on again, its copy ages and nothing takes over.
+standby-last-takeover = { $host } took over from { $former } on { $at }. Lost were the changes to reminders, lists, memories, keys and rooms since { $recent_at }, and the runs, readings and audit log since { $rest_at }.
+
+## In other plans and answers
+
+standby-loss = the runs, readings and audit log since { $time } (the standby { $standby } has the rest of Muster's home)
+standby-follows-update = The standby follows by itself afterwards. Until it has, it does not take over by itself.
+standby-disturbed = { $machine } is the standby. Until it is back and up to date, nothing takes over if the control node dies.
+standby-retired = { $machine } is the standby, and its disk has every key.
+standby-retired-remedy = Remove the standby first, which deletes them: muster control-node standby --remove
+standby-retired-offline = { $machine } is the standby and does not answer, so its disk keeps every key. Erase or destroy that disk before it leaves the house. Afterwards there is no standby.
+standby-replaces-control-node = { $machine } is the control node. Its standby { $standby } takes its place if it dies.
+standby-replaces-control-node-remedy = To hand over now, switch { $machine } off, and run on { $standby }: sudo muster take-over
+standby-root-application = { $machine } is the standby and holds every key, and this application's approval does not cover root's privileges there. To allow them, choose it as the machine; before a move, deploy with the label muster.control_node=true.
 
 ## On the standby itself
 

@@ -1,6 +1,7 @@
 """Switch a machine off."""
 
 from clients.cluster import workload
+from fleet.cluster import standby
 from fleet.cluster.impact import busy_machines
 from fleet.machines.operations.power import may_sleep
 from fleet.machines.operations.results import MachineResult
@@ -47,6 +48,7 @@ def _is_idle(target: Target) -> bool:
     return (
         may_sleep(target.machine)
         and not target.is_control_node
+        and not standby.chosen(target.run.settings, [target.machine])
         and not names_on(target.run.settings, target.machine)
         and target.name not in busy_machines(ask_nomad(target.run, workload.allocations))
         and not systemd.has_logins(target.shell)

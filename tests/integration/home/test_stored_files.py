@@ -106,6 +106,7 @@ from tasks.models.own_models import known_models, remember
 from tests.support.app_store import plain_application, write_store
 from tests.support.cluster import ready_machine
 from tests.support.documents import LETTER
+from tests.support.standby import take_over_from
 from tests.support.stored_homes import DATA, RELEASES, unpack_home
 
 Reader = Callable[[Settings], object]
@@ -175,6 +176,7 @@ REFUSE: dict[str, Reader] = {
     "rooms.json": rooms.read,
     "assets/pins.json": read_pins,
     "term.json": active.require_active,
+    "standby.json": lambda s: standby.chosen(s, [MEMBER]),
     "backup-work/move.json": control_node_move.read,
     "registry.db": lambda s: open_registry(s.registry_url).close(),
     "agent/agent.db": lambda s: Store(s.agent_dir / "agent.db").close(),
@@ -197,6 +199,7 @@ WARN: dict[str, Reader] = {
     "cluster/signing-keys": approved_keys.read,
     "expert-model": lambda s: local_expert.read_choice(s.home),
     "stick.version": asset_versions.prune,
+    "takeover.json": standby.last_takeover,
 }
 REBUILD: dict[str, Reader] = {
     f"cluster/{MEMBER.id}/node.crt": prepare,
@@ -261,6 +264,8 @@ def whole(tmp_path_factory: pytest.TempPathFactory) -> Path:
     ArchiveKey(settings).ensure()
     Keyring(settings).create("phone", KeyRole.VIEWER, by="owner")
     active.take_over(settings)
+    standby.choose(settings, MEMBER)
+    take_over_from(settings, "cellar", datetime.now(UTC))
     control_node_move.write(settings, control_node_move.Move(machine=MEMBER, run=""), "committing")
     kit_copy.record(settings.home, repository.repository_of(settings), "owner")
     history_of(settings).keep_stopped("notes", {"ID": "notes"})

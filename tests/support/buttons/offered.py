@@ -29,6 +29,8 @@ ELSEWHERE = {
     "flow_build_cluster": Elsewhere("`up --cluster` has built it.", "e2e/page"),
     "restore_muster": Elsewhere(_CONTROL_NODE, "e2e/household/test_first_pc.py"),
     "move_control_node": Elsewhere(_CONTROL_NODE, "e2e/home/test_move.py"),
+    "keep_standby": Elsewhere(_CONTROL_NODE, "integration/page"),
+    "remove_standby": Elsewhere(_CONTROL_NODE, "integration/page"),
     "update_muster": Elsewhere(_CONTROL_NODE, "e2e/home/test_self_update.py"),
 }
 # Any other operation counts as offered, so a new one needs a case or a place in one of these lists.
@@ -44,11 +46,9 @@ NOT_ON_THE_PAGE = {
     "forget_removed_disk",
     "import_assets",
     "issue_certificate",
-    "keep_standby",
     "label_machine",
     "pin_assets",
     "prune_backups",
-    "remove_standby",
     "remove_volume",
     "rename_machine",
     "retry_provisioning",

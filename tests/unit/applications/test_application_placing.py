@@ -8,6 +8,7 @@ from catalogue.applications.previews import placing
 from catalogue.operation import Cluster
 from clients.cluster.pools import Room
 from fleet.applications.fit import Host, Listener
+from fleet.cluster import standby
 from fleet.home.settings import Settings
 from tests.unit.applications.test_compose_release import application
 from tests.unit.cluster.test_cluster import pc
@@ -38,3 +39,27 @@ def test_a_taken_port_80_is_avoided_but_the_control_node_comes_last(
     web = application(web={"ports": [{"target": 80, "published": "8080", "protocol": "tcp"}]})
     place = placing.choose(Cluster(Settings(home=tmp_path), fleet), web)
     assert (chosen, warns, []) == (place.machine.name, bool(place.drawbacks), place.obstacles)
+
+
+@pytest.mark.parametrize(
+    ("service", "obstacle"),
+    [
+        ({"privileged": True}, "big is the standby and holds every key"),
+        ({"ports": [{"target": 80, "published": "8100", "protocol": "tcp"}]}, "8100"),
+    ],
+)
+def test_the_standby_keeps_its_keys_and_its_ports(tmp_path, monkeypatch, service, obstacle):
+    def fake_runner(shell):
+        return Mock(survey=lambda _: Host(shell.machine.name), unmet=lambda _: ())
+
+    free = {"small": Room(4_000), "big": Room(8_000)}
+    monkeypatch.setattr(placing, "Runner", fake_runner)
+    monkeypatch.setattr(placing, "_load", lambda *_: placing._Load(free, []))
+    joined = {"labels": {"cluster": "client"}, "address": "198.51.100.1", "ssh_host_keys": ("key",)}
+    fleet = [pc(name).model_copy(update=joined) for name in free]
+    cluster, web = Cluster(Settings(home=tmp_path), fleet), application(web=service)
+    assert "big" == placing.choose(cluster, web).machine.name
+    standby.choose(cluster.settings, fleet[1])
+    assert "small" == placing.choose(cluster, web).machine.name
+    (found,) = placing.choose(cluster, web.model_copy(update={"machine": "big"})).obstacles
+    assert obstacle in found.to("en")

@@ -37,6 +37,8 @@ BUTTONS = {
     "remove_room": "remove the room study",
     "remove_machine": "decommission lab-2",
     "rename_machine": "rename lab-2 to attic",
+    "keep_standby": "make lab-2 the standby",
+    "remove_standby": "remove the standby",
     "inspect_machine": "inspect lab-2",
     "approve_install": "install debian on lab-2",
     "retry_run": "have another go at the run that failed",

@@ -3,6 +3,26 @@ machines: [lab-1, lab-2, node-2, node-3, node-13, node-21, pi4, gandalf, db-node
            rack2-nas, kiosk-05, pc-1a2b3c, pc-00c0af, pc-9f000a]
 
 matches:
+  - intent: keep_standby
+    arguments: {machine: gandalf}
+    sentences:
+      - make gandalf the standby
+      - please use gandalf as a standby control node
+      - gandalf should take over if the control node dies
+      - mach gandalf zum Ersatzrechner
+      - gandalf soll der neue Ersatzrechner werden
+  - intent: remove_standby
+    sentences:
+      - remove the standby
+      - entferne den Ersatzrechner
+  - intent: show_standby
+    sentences:
+      - what happens if the control node dies?
+      - What do I lose if the control node dies
+      - who takes over
+      - is the standby up to date?
+      - Was passiert, wenn der Steuerrechner ausfällt?
+      - gibt es einen Ersatzrechner
   - intent: cluster
     sentences:
       - cluster status

@@ -71,6 +71,8 @@ WRITING = {
     "serve_model",
     "stop_model",
     "set_up_backup",
+    "keep_standby",
+    "remove_standby",
     "back_up_muster",
     "check_backup",
     "deploy_job",

@@ -20,7 +20,7 @@ FIXED = """
 # Muster is locked out, the page is down, or the remedy needs a shell on Muster's own computer.
 NEED_A_TERMINAL = """
     backup_restore_unfinished certificate_expiring home_disk_full page_down ssh_login_failing
-    stepped_down term_damaged trial_copy
+    cut_off stepped_down term_damaged trial_copy
 """
 
 

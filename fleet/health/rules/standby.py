@@ -1,0 +1,56 @@
+"""Findings for a standby that has fallen behind, and for a recent takeover. Pure."""
+
+from collections.abc import Iterator, Mapping
+from datetime import datetime, timedelta
+
+from fleet.base.finding import Finding, id_of
+from fleet.cluster.standby import FLOW, Takeover
+from fleet.cluster.standby_report import StandbyReport
+
+PATIENCE = timedelta(minutes=5)
+_BEHIND_BACKUPS = timedelta(hours=3)
+# Without backups, the copy is refreshed daily.
+_OLDEST = timedelta(days=2)
+_NEWS_FOR = timedelta(days=3)
+
+
+def stale(
+    report: StandbyReport, saved_at: datetime | None, now: datetime, *, is_refreshing: bool
+) -> Iterator[Finding]:
+    """`saved_at` is the time of the home's newest backup. A planned downtime is no problem."""
+    if report.is_off or (is_refreshing and report.lag != "unreachable"):
+        return
+    name, rest_at = report.machine, report.rest_at
+    stem = Finding(
+        kind="standby_stale",
+        machine=name,
+        evidence=report.detail,
+        causes=(id_of("offline", name), id_of("todo", name, FLOW)),
+    )
+    if report.lag and report.since:
+        dated = {"since": report.since, "due": report.since + PATIENCE}
+        yield stem.model_copy(update={"values": {"lag": report.lag.replace("_", "-")}, **dated})
+    elif rest_at and ((saved_at or rest_at) - rest_at > _BEHIND_BACKUPS or now - rest_at > _OLDEST):
+        yield stem.model_copy(update={"values": {"lag": "old"}, "since": rest_at})
+
+
+def took_over(
+    takeover: Takeover,
+    now: datetime,
+    words: Mapping[str, str],
+    *,
+    has_standby: bool,
+    is_back: bool,
+    has_applications: bool,
+) -> Iterator[Finding]:
+    """For three days, or until there is a standby again. The last two describe the former PC."""
+    if has_standby or now - takeover.at > _NEWS_FOR:
+        return
+    facts = {"by_hand": int(takeover.is_by_hand), "waiting": int(has_applications and not is_back)}
+    yield Finding(
+        kind="took_over",
+        subject=takeover.former,
+        values={**words, **facts},
+        since=takeover.at,
+        remedy_variant="back" if is_back else "",
+    )

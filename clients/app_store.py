@@ -5,12 +5,14 @@ Nothing is unpacked. Only `Apps/NAME/docker-compose.yml` and `icon.png` are read
 
 import hashlib
 import io
+import os
 import re
 import tempfile
 import zipfile
 import zlib
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager, suppress
+from dataclasses import dataclass
 from datetime import UTC, datetime
 from functools import partial
 from pathlib import Path
@@ -22,13 +24,14 @@ from clients.download import DownloadError, download
 from fleet.applications.compose.folders import MAX_BYTES
 from fleet.applications.store import listing
 from fleet.applications.store.entries import Entry, entry_of
-from fleet.applications.store.listing import Listing
+from fleet.applications.store.listing import FolderResult, Listing
 from fleet.base.messages import Text, localized
 from fleet.base.plain_text import one_line
 from fleet.home.settings import Settings
 from standalone.base import locks
 from standalone.base.atomic_files import atomic_write
 from standalone.base.errors import InvalidRequest, MusterError, SetupFailed
+from standalone.base.product import version
 
 CASAOS = "https://cdn.jsdelivr.net/gh/IceWhaleTech/CasaOS-AppStore@gh-pages/store/main.zip"
 MAX_ZIP_BYTES = 300 << 20
@@ -41,12 +44,22 @@ _DOWNLOAD_SECONDS, _ICON_SECONDS = 600.0, 10.0
 _MEMBER = re.compile(r"(?:^|/)Apps/([^/]+)/(?:docker-compose\.ya?ml|(icon\.png))$")
 _FAILURES = (OSError, EOFError, RuntimeError, ValueError, zipfile.BadZipFile, zlib.error)
 
-Files = Mapping[str, Callable[[], IO[bytes]]]
+
+@dataclass(frozen=True)
+class _File:
+    """`version` changes with the content."""
+
+    version: str
+    open: Callable[[], IO[bytes]]
+
+
+Files = Mapping[str, _File]
 
 
 def current(settings: Settings, *, refresh: bool = False) -> Listing:
     """The store's listing. A download lasts a day, and for as long as the next one fails.
 
+    Only changed files are read again, or all of them with `refresh`.
     Blocks. Raises InvalidRequest while the store is off, and SetupFailed if it was never read.
     """
     if not (source := settings.app_store):
@@ -57,7 +70,8 @@ def current(settings: Settings, *, refresh: bool = False) -> Listing:
         with locks.exclusively(folder / ".lock", what="the store", timeout=_DOWNLOAD_SECONDS):
             found = listing.read(settings)
             if refresh or not found or _is_due(found):
-                listing.write(settings.home, found := _renewed(settings, source, found))
+                found = _renewed(settings, source, found, refresh=refresh)
+                listing.write(settings.home, found)
     if not found.read_at:
         raise localized(SetupFailed, "store-unreadable", source=source, cause=found.error)
     return found
@@ -75,36 +89,44 @@ def _url(source: str) -> str:
 
 def _stamp(path: Path) -> str:
     with suppress(OSError):
-        files = [(x, x.stat()) for x in (sorted(_in_folder(path)) if path.is_dir() else [path])]
-        versions = [(str(name), x.st_mtime_ns, x.st_size) for name, x in files]
+        files = _in_folder(path) if path.is_dir() else {"": _on_disk(str(path))}
+        versions = [(name, each.version) for name, each in files.items()]
         return hashlib.sha256(ascii(versions).encode()).hexdigest()
     return ""
 
 
-def _in_folder(path: Path) -> Iterator[Path]:
+def _in_folder(path: Path) -> Files:
     """A link could make a store show any file of this host."""
-    found = (x for x in path.glob("Apps/*/*") if _MEMBER.search(x.as_posix()) and x.is_file())
-    return (each for each in found if each.resolve().is_relative_to(path.resolve()))
+    inside = os.path.join(path.resolve(), "")
+    names = (str(x) for x in sorted(path.glob("Apps/*/*"), key=lambda x: x.parts))
+    found = (x for x in names if _MEMBER.search(x) and os.path.isfile(x))
+    return {x: _on_disk(x) for x in found if os.path.realpath(x).startswith(inside)}
 
 
-def _renewed(settings: Settings, source: str, old: Listing | None) -> Listing:
-    now = datetime.now(UTC)
-    tried = Listing(source=source, tried_at=now, stamp="" if _url(source) else _stamp(Path(source)))
+def _on_disk(path: str) -> _File:
+    status = os.stat(path)
+    return _File(f"{status.st_ctime_ns} {status.st_size}", partial(open, path, "rb"))
+
+
+def _renewed(settings: Settings, source: str, old: Listing | None, *, refresh: bool) -> Listing:
+    now, stamp = datetime.now(UTC), "" if _url(source) else _stamp(Path(source))
+    tried = Listing(source=source, tried_at=now, stamp=stamp, read_by=version())
+    known = old if old and old.read_by == tried.read_by and not refresh else tried
     try:
         with _opened(settings, source) as files:
-            entries, skipped, broken = _read(files, listing.folder(settings.home) / "icons")
+            read = _read(files, known)
+            _draw_icons(files, read, known, listing.folder(settings.home) / "icons")
     except (*_FAILURES, DownloadError) as error:
         cause = one_line(getattr(error, "strerror", "") or str(error) or type(error).__name__)
-        failed = {"tried_at": now, "stamp": tried.stamp, "error": cause.rstrip(".")}
+        failed = {"tried_at": now, "stamp": stamp, "error": cause.rstrip(".")}
         return (old or tried).model_copy(update=failed)
-    read = {"entries": entries, "skipped": skipped, "broken": broken, "read_at": now}
-    return tried.model_copy(update=read)
+    return read.model_copy(update={"tried_at": now, "read_at": now, "stamp": stamp, "error": ""})
 
 
 @contextmanager
 def _opened(settings: Settings, source: str) -> Iterator[Files]:
     if not (url := _url(source)) and Path(source).is_dir():
-        yield {x.as_posix(): partial(x.open, "rb") for x in sorted(_in_folder(Path(source)))}
+        yield _in_folder(Path(source))
         return
     folder = listing.folder(settings.home)
     with tempfile.TemporaryFile(dir=folder) if url else open(source, "rb") as file:
@@ -114,7 +136,10 @@ def _opened(settings: Settings, source: str) -> Iterator[Files]:
             # Python inflates the other methods without a limit.
             usual = {zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED}
             members = (each for each in archive.infolist() if each.compress_type in usual)
-            yield {each.filename: partial(archive.open, each) for each in members}
+            yield {
+                each.filename: _File(f"{each.CRC} {each.file_size}", partial(archive.open, each))
+                for each in members
+            }
 
 
 def _download(
@@ -126,37 +151,63 @@ def _download(
         download(client, url, file, limit=limit, seconds=seconds)
 
 
-def _read(files: Files, icons: Path) -> tuple[tuple[Entry, ...], tuple[str, ...], dict[str, str]]:
-    """The entries, and `skipped` and `broken` for their listing. Replaces the icons."""
-    found = [(match, opener) for name, opener in files.items() if (match := _MEMBER.search(name))]
-    texts = {match[1]: opener for match, opener in found if not match[2]}
-    pictures = {match[1]: opener for match, opener in found if match[2]}
+def _by_folder(files: Files, *, icons: bool) -> Files:
+    found = ((match, file) for name, file in files.items() if (match := _MEMBER.search(name)))
+    return {match[1]: file for match, file in found if bool(match[2]) == icons}
+
+
+def _read(files: Files, known: Listing) -> Listing:
+    """`known` with the applications that the files have now."""
+    texts, pictures = _by_folder(files, icons=False), _by_folder(files, icons=True)
     if len(texts) > MAX_APPLICATIONS:
         raise ValueError(f"it has more than {MAX_APPLICATIONS} applications, the limit")
-    entries, skipped, size = dict[str, tuple[Entry, str]](), list[str](), 0
-    broken = dict[str, str]()
-    for folder, opener in texts.items():
-        with opener() as file:
-            size += len(data := file.read(MAX_BYTES + 1))
-        if size > _MAX_TEXT_BYTES:
+    before = {entry.name: entry for entry in known.entries}
+    entries, folders = dict[str, Entry](), dict[str, FolderResult]()
+    skipped, size = list[str](), 0
+    for folder, file in texts.items():
+        if (result := known.folders.get(folder)) and result.text == file.version:
+            entry = before.get(result.name)
+        else:
+            result, entry = _parsed(folder, file)
+        if (size := size + result.size) > _MAX_TEXT_BYTES:
             raise ValueError(f"its Compose files exceed {_MAX_TEXT_BYTES >> 20} MiB, the limit")
-        try:
-            entry = entry_of(folder, data)
-        except MusterError as error:
-            skipped.append(error.detail)
-            broken[one_line(folder, 60)] = error.detail
-            continue
-        if entries.setdefault(entry.name, (entry, folder))[1] != folder:
+        if entry is None:
+            skipped.append(result.error)
+        elif entries.setdefault(entry.name, entry) is not entry:
             skipped.append(Text("store-twice", file=one_line(folder, 60), name=entry.name).to("en"))
+            continue  # its entry is not kept, so it is read again next time
+        icon = pictures[folder].version if folder in pictures else ""
+        folders[folder] = result.model_copy(update={"icon": icon})
     if not entries:
         raise ValueError(". ".join(["it has no usable Apps/NAME/docker-compose.yml", *skipped[:1]]))
+    broken = {one_line(folder, 60): each.error for folder, each in folders.items() if each.error}
+    read = {"entries": tuple(entries.values()), "skipped": tuple(skipped), "broken": broken}
+    return known.model_copy(update=read | {"folders": folders})
+
+
+def _parsed(folder: str, file: _File) -> tuple[FolderResult, Entry | None]:
+    with file.open() as opened:
+        data = opened.read(MAX_BYTES + 1)
+    try:
+        entry = entry_of(folder, data)
+    except MusterError as error:
+        return FolderResult(text=file.version, size=len(data), error=error.detail), None
+    return FolderResult(text=file.version, size=len(data), name=entry.name), entry
+
+
+def _draw_icons(files: Files, read: Listing, known: Listing, icons: Path) -> None:
+    """Replace the icons, except those that were drawn from the same file."""
+    pictures = _by_folder(files, icons=True)
+    drawn = {(folder, x.name, x.icon) for folder, x in known.folders.items() if x.icon}
     icons.mkdir(exist_ok=True)
-    for name, (_, folder) in entries.items():
-        (path := icons / f"{name}.png").unlink(missing_ok=True)
+    for folder, each in read.folders.items():
+        path = icons / f"{each.name}.png"
+        if each.error or ((folder, each.name, each.icon) in drawn and path.exists()):
+            continue
+        path.unlink(missing_ok=True)
         if folder in pictures:
-            with suppress(*_FAILURES), pictures[folder]() as file:
+            with suppress(*_FAILURES), pictures[folder].open() as file:
                 path.write_bytes(_redrawn(file.read(_MAX_ICON_BYTES)))
-    return tuple(entry for entry, _ in entries.values()), tuple(skipped), broken
 
 
 def icon(settings: Settings, name: str) -> bytes:

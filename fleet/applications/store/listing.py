@@ -16,11 +16,25 @@ from standalone.base.atomic_files import atomic_write
 _FRESH, _RETRY = timedelta(days=1), timedelta(hours=1)
 
 
+class FolderResult(Frozen):
+    """What reading one of `Apps/` gave: the `name` of an entry, or an `error`.
+
+    `text` and `icon` change with the folder's two files. `size` is the Compose file's.
+    """
+
+    text: str
+    icon: str = ""
+    size: int
+    name: str = ""
+    error: str = ""
+
+
 class Listing(Frozen):
     """`skipped` says which files are unusable. `error` is why the last try failed, if it did.
 
     `broken` repeats the reasons of the unreadable files, by folder.
     `stamp` changes with the files of a local store.
+    `folders` spares reading unchanged files again, while Muster's version is `read_by`.
     """
 
     source: str
@@ -31,6 +45,8 @@ class Listing(Frozen):
     tried_at: datetime
     error: str = ""
     stamp: str = ""
+    folders: Mapping[str, FolderResult] = {}
+    read_by: str = ""
 
     @property
     def problem(self) -> Text | None:

@@ -1,9 +1,11 @@
 """Reading a store from a server on loopback, from a zip file and from a folder."""
 
 import io
+import shutil
 from collections.abc import Iterator
 from datetime import timedelta
 from pathlib import Path
+from unittest.mock import Mock
 
 import pytest
 from PIL import Image
@@ -103,6 +105,45 @@ def test_a_folder_is_read_again_when_it_changes_but_not_through_links(tmp_path: 
     assert (["album"], b"") == (names(settings), app_store.icon(settings, "album"))
     write_store(folder, {"Wiki": plain_application("wiki")})
     assert ["album", "wiki"] == names(settings)
+
+
+@pytest.mark.parametrize("source", ["store", "store.zip"])
+def test_only_the_changed_file_is_read_again(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, source: str
+) -> None:
+    """The result equals that of reading everything."""
+    settings = Settings(home=tmp_path / "home", app_store=str(tmp_path / source))
+    parse, draw = Mock(wraps=app_store.entry_of), Mock(wraps=app_store._redrawn)
+    monkeypatch.setattr(app_store, "entry_of", parse)
+    monkeypatch.setattr(app_store, "_redrawn", draw)
+
+    def read_after(changes: dict[str, str | bytes]) -> tuple[list[str], int]:
+        for name, content in changes.items():
+            (path := tmp_path / "store/Apps" / name).parent.mkdir(parents=True, exist_ok=True)
+            path.write_bytes(content.encode() if isinstance(content, str) else content)
+        shutil.make_archive(str(tmp_path / "store"), "zip", tmp_path / "store")
+        parse.reset_mock()
+        draw.reset_mock()
+        found = app_store.current(settings)
+        work = sorted(call.args[0] for call in parse.mock_calls), draw.call_count
+        anew = Settings(home=tmp_path / "other", app_store=settings.app_store)
+        whole, parts = app_store.current(anew, refresh=True), {"entries", "skipped", "broken"}
+        assert whole.model_dump(include=parts) == found.model_dump(include=parts)
+        for each in found.entries:
+            assert app_store.icon(anew, each.name) == app_store.icon(settings, each.name)
+        return work
+
+    a, b, c = (f"{folder}/docker-compose.yml" for folder in "ABC")
+    texts = {a: ALBUM, b: plain_application("wiki"), c: "services: ["}
+    icons = {"A/icon.png": picture(), "B/icon.png": picture("red")}
+    assert (["A", "B", "C"], 2) == read_after({**texts, **icons})
+    assert (["B"], 0) == read_after({b: plain_application("wiki", "new")})
+    assert ([], 1) == read_after({"A/icon.png": picture("blue")})
+    assert (["C"], 0) == read_after({c: plain_application("notes")})
+    read_after({a: plain_application("wiki", "takes the name")})
+    read_after({a: ALBUM})
+    monkeypatch.setattr(app_store, "version", lambda: "next")
+    assert (["A", "B", "C"], 2) == read_after({c: plain_application("notes", "new")})
 
 
 def test_icons_come_only_from_the_stores_server_and_are_redrawn(

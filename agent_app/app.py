@@ -16,9 +16,12 @@ if __name__ == "__main__":
 
 from agent_app.assembly import assembled
 from agent_app.background import repeating
+from agent_app.conversation import preparation
 from agent_app.rooms.child import run_if_needed
+from agent_app.services import Services
 from agent_app.web_server import WebServer
 from fleet.base.processes.async_tasks import cancel_all
+from fleet.base.processes.heap import release_free_memory
 from fleet.home.settings import Settings, load_settings
 from standalone.base.errors import MusterError
 
@@ -35,8 +38,7 @@ async def serve(settings: Settings) -> None:
         freeze_heap()
         web = WebServer(services)
         await asyncio.to_thread(web.start)
-        household = services.pipelines.understanding.sources.household
-        warming = asyncio.create_task(household.warm_up())
+        warming = asyncio.create_task(_warm_up(services))
         try:
             async with repeating(partial(run_if_needed, settings), 1):
                 await stopping.wait()
@@ -44,6 +46,15 @@ async def serve(settings: Settings) -> None:
             log.info("the agent stops")
             await cancel_all(warming)
             await asyncio.to_thread(web.stop)
+
+
+async def _warm_up(services: Services) -> None:
+    """Do now what the first turn and the first question to the manual would wait for."""
+    sources = services.pipelines.understanding.sources
+    await sources.household.warm_up()
+    await sources.model.interpreter()
+    release_free_memory()
+    await preparation.run_if_needed(services.settings, services.memory.embedder)
 
 
 def freeze_heap() -> None:

@@ -15,9 +15,10 @@ from agent_app.intents.meaning.binding import Binding
 from agent_app.intents.meaning.catalogue import Catalogue
 from agent_app.intents.meaning.classifier import Classifier, Matrix
 from agent_app.intents.meaning.interpreter import CONFIRMED, Interpretation, Interpreter
+from agent_app.intents.meaning.weight_cache import trained
 from agent_app.intents.selections import Site
 from agent_app.memory.embedder import Embedder
-from agent_app.memory.vector_cache import cached_vectors
+from agent_app.memory.vector_cache import VectorCache
 from fleet.base.frozen import Frozen
 from fleet.base.messages import fold
 from standalone.base.atomic_files import atomic_write
@@ -56,7 +57,7 @@ class _LearnedFile(Frozen):
 
 
 class MeaningModel:
-    """Classifies intents. `cache` stores example embeddings, `learned` the owner's examples."""
+    """Classifies intents. `cache` stores what is trained, `learned` the owner's examples."""
 
     def __init__(self, matcher: Matcher, embedder: Embedder, cache: Path, learned: Path) -> None:
         self._matcher = matcher
@@ -87,20 +88,23 @@ class MeaningModel:
         """Each masked text's scores by dialogue act; None while no embedding model is available."""
         try:
             vectors = await self._vectors(texts)
-            if self._acts is None:
-                pairs = [
-                    (fold(text.strip()), act.value)
-                    for path in sorted(Path(__file__).parent.glob("dialogue/examples/*.yaml"))
-                    for act, said in read_file(path, _ActsFile).acts.items()
-                    for text in said.split("|")
-                ]
-                examples, labels = zip(*pairs, strict=True)
-                cache = self._cache / "acts"
-                known = await cached_vectors(self._embedder, cache, examples, batch=_BATCH)
-                self._acts = await asyncio.to_thread(Classifier, examples, labels, known)
+            classifier = await self.prepare_acts()
         except NoEmbedder:
             return None
-        return [*map(self._acts.scores, texts, vectors, strict=True)]
+        return [*map(classifier.scores, texts, vectors, strict=True)]
+
+    async def prepare_acts(self) -> Classifier:
+        """The classifier of dialogue acts, trained by the first call. Raises NoEmbedder."""
+        if self._acts is None:
+            pairs = [
+                (fold(text.strip()), act.value)
+                for path in sorted(Path(__file__).parent.glob("dialogue/examples/*.yaml"))
+                for act, said in read_file(path, _ActsFile).acts.items()
+                for text in said.split("|")
+            ]
+            examples, labels = zip(*pairs, strict=True)
+            self._acts = await self._trained(self._cache / "acts", examples, labels)
+        return self._acts
 
     async def supporting(self, reading: Binding, words: Sequence[str]) -> set[str]:
         """The words that the classifier used: with nonsense in their place, the score drops."""
@@ -147,8 +151,13 @@ class MeaningModel:
         }
         for text, vector in zip(learned, await self._embedder.embed([*learned]), strict=True):
             self._learned[text] = (learned[text], vector)
-        vectors = await cached_vectors(self._embedder, self._cache, texts, batch=_BATCH)
-        return await asyncio.to_thread(Classifier, texts, labels, vectors)
+        return await self._trained(self._cache, texts, labels)
+
+    async def _trained(
+        self, cache: Path, texts: Sequence[str], labels: Sequence[str]
+    ) -> Classifier:
+        vectors = await VectorCache(self._embedder, cache, texts, batch=_BATCH).whole()
+        return await asyncio.to_thread(trained, cache / "weights", texts, labels, vectors)
 
     def _read_learned(self) -> Mapping[str, str]:
         file = _LearnedFile.from_file(self._path)

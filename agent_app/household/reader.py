@@ -26,7 +26,7 @@ class Household:
     """Reads turns, and changes nothing. It also works without an embedding model."""
 
     def __init__(self, embedder: Embedder, cache: Path, lists: Lists, reminders: Reminders) -> None:
-        self._scores, self._cache = Scores(embedder, cache), cache
+        self._scores = Scores(embedder, cache)
         self._lists, self.reminders = lists, reminders
 
     async def read(
@@ -69,10 +69,9 @@ class Household:
         await self._scores.prepare()
 
     async def warm_up(self) -> None:
-        """Train what a first turn waits for, unless nobody has ever talked: it takes 40 MB."""
-        if await asyncio.to_thread(self._cache.exists):
-            await self._ready()
-            await self._scores.prepare_ngrams()
+        """Load what a first turn waits for. The embedding model stays unloaded."""
+        await self._ready()
+        await self._scores.prepare_ngrams()
 
     def close(self) -> None:
         self._scores.close()

@@ -13,8 +13,9 @@ from agent_app.errors import NoEmbedder
 from agent_app.household.sentence import Mark, Sentence, example_words
 from agent_app.household.vocabulary import intents, pattern
 from agent_app.intents.meaning.classifier import Classifier, Matrix
+from agent_app.intents.meaning.weight_cache import trained
 from agent_app.memory.embedder import Embedder
-from agent_app.memory.vector_cache import cached_vectors
+from agent_app.memory.vector_cache import VectorCache
 
 _SIDE = 12
 _BATCH = 64
@@ -39,15 +40,17 @@ class Scores:
     def __init__(self, embedder: Embedder, cache: Path) -> None:
         self._embedder, self._cache = embedder, cache
         self._training: asyncio.Task[Classifier] | None = None
+        self._ngrams: Classifier | None = None
         self._ngrams_lock = asyncio.Lock()
 
     async def __call__(self, sentence: Sentence) -> Mapping[str, float]:
-        await self.prepare_ngrams()  # first, or embedding the examples takes the cores from it
+        # First, or embedding the examples takes the cores from it.
+        ngrams = await self.prepare_ngrams()
         if (training := self._trained()).done():
             with suppress(NoEmbedder):
                 classifier, text = training.result(), _gist(sentence)
                 return classifier.scores(text, (await self._embedder.embed([_spoken(text)]))[0])
-        return await asyncio.to_thread(by_ngrams, sentence)
+        return await asyncio.to_thread(by_ngrams, ngrams, sentence)
 
     async def prepare(self) -> None:
         """Train ahead of the first turn."""
@@ -55,11 +58,11 @@ class Scores:
         with suppress(NoEmbedder):
             await asyncio.shield(self._trained())
 
-    async def prepare_ngrams(self) -> None:
+    async def prepare_ngrams(self) -> Classifier:
         """Train the classifier that needs no embedding model, once for all who wait for it."""
         async with self._ngrams_lock:
-            if not _of_ngrams.cache_info().currsize:
-                await asyncio.to_thread(_of_ngrams)
+            self._ngrams = self._ngrams or await asyncio.to_thread(of_ngrams, self._cache)
+            return self._ngrams
 
     def close(self) -> None:
         """Stop the training, if it is in progress."""
@@ -78,13 +81,18 @@ class Scores:
         await self._embedder.embed([])  # fails early without a model
         texts, labels = await asyncio.to_thread(_examples)
         spoken = [*map(_spoken, texts)]
-        vectors = await cached_vectors(self._embedder, self._cache, spoken, batch=_BATCH)
-        return await asyncio.to_thread(Classifier, texts, labels, vectors)
+        vectors = await VectorCache(self._embedder, self._cache, spoken, batch=_BATCH).whole()
+        return await asyncio.to_thread(trained, self._cache / "weights", texts, labels, vectors)
 
 
-def by_ngrams(sentence: Sentence) -> Mapping[str, float]:
-    """The scores without an embedding model. The first call trains."""
-    return _of_ngrams().scores(_gist(sentence), _no_vectors(1)[0])
+def of_ngrams(cache: Path | None) -> Classifier:
+    """The classifier that needs no embedding model. Blocks."""
+    texts, labels = _examples()
+    return trained(cache and cache / "ngram-weights", texts, labels, _no_vectors(len(texts)))
+
+
+def by_ngrams(classifier: Classifier, sentence: Sentence) -> Mapping[str, float]:
+    return classifier.scores(_gist(sentence), _no_vectors(1)[0])
 
 
 def _gist(sentence: Sentence) -> str:
@@ -103,12 +111,6 @@ def _examples() -> tuple[Sequence[str], Sequence[str]]:
     }
     texts, labels = zip(*sorted(pairs, key=lambda pair: (len(pair[0]), pair)), strict=True)
     return texts, labels
-
-
-@cache
-def _of_ngrams() -> Classifier:
-    texts, labels = _examples()
-    return Classifier(texts, labels, _no_vectors(len(texts)))
 
 
 def _no_vectors(count: int) -> Matrix:

@@ -28,10 +28,6 @@ def share_compiled_data() -> None:
         meaning_model.Interpreter,
         key=lambda catalogue, languages: (catalogue, *(each.code for each in languages)),
     )
-    meaning_model.Classifier = _cached(
-        meaning_model.Classifier,
-        key=lambda texts, labels, vectors: (texts, labels, vectors.tobytes()),
-    )
 
 
 def _cached(make: Callable[..., Any], key: Callable[..., Hashable]) -> Callable[..., Any]:

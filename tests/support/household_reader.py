@@ -8,7 +8,7 @@ from functools import cache
 from agent_app.household.interpreter import Interpreter
 from agent_app.household.objections import objection
 from agent_app.household.reading import Reading, Situation
-from agent_app.household.scores import by_ngrams
+from agent_app.household.scores import by_ngrams, of_ngrams
 from agent_app.household.sentence import Sentence
 from agent_app.intents.results import Match
 from tests.support.agent_matcher import MATCHER
@@ -38,7 +38,9 @@ def _sentence(text: str) -> Sentence:
 
 @cache
 def _interpreter() -> Interpreter:
+    classifier = of_ngrams(None)
+
     async def scores(sentence: Sentence) -> Mapping[str, float]:
-        return by_ngrams(sentence)
+        return by_ngrams(classifier, sentence)
 
     return Interpreter(scores)

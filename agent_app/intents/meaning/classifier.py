@@ -32,9 +32,18 @@ def _ngrams(text: str) -> set[str]:
 
 
 class Classifier:
-    """Scores texts against labelled examples; `vectors` are their unit-length embeddings."""
+    """Scores texts against labelled examples; `vectors` are their unit-length embeddings.
 
-    def __init__(self, texts: Sequence[str], labels: Sequence[str], vectors: Matrix) -> None:
+    The `weights` of a classifier with the same examples spare the training.
+    """
+
+    def __init__(
+        self,
+        texts: Sequence[str],
+        labels: Sequence[str],
+        vectors: Matrix,
+        weights: Matrix | None = None,
+    ) -> None:
         self._labels = sorted(set(labels))
         self._vectors = vectors
         rows: defaultdict[str, list[int]] = defaultdict(list)
@@ -43,14 +52,17 @@ class Classifier:
                 rows[ngram].append(row)
         self._rows = {ngram: np.array(found) for ngram, found in rows.items()}
         self._norms = np.array([self._norm(_ngrams(text)) for text in texts], np.float32)
-        kernel = np.stack([self._kernel(*each) for each in zip(texts, vectors, strict=True)])
+        self.weights = self._solve(texts, labels) if weights is None else weights
+
+    def _solve(self, texts: Sequence[str], labels: Sequence[str]) -> Matrix:
+        kernel = np.stack([self._kernel(*each) for each in zip(texts, self._vectors, strict=True)])
         kernel[np.diag_indices_from(kernel)] += _RIDGE
         targets = np.equal.outer(np.array(labels), np.array(self._labels)).astype(np.float32)
-        self._weights = np.linalg.solve(kernel, targets)
+        return np.linalg.solve(kernel, targets)
 
     def scores(self, text: str, vector: Matrix) -> dict[str, float]:
         """The score of each label "intent:topic", and of each intent, which is their sum."""
-        scores = np.einsum("i,ij->j", self._kernel(text, vector), self._weights)
+        scores = np.einsum("i,ij->j", self._kernel(text, vector), self.weights)
         found = defaultdict[str, float](float)
         for label, score in zip(self._labels, scores.tolist(), strict=True):
             for name in {label, label.partition(":")[0]}:

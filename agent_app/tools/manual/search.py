@@ -28,7 +28,6 @@ _BACKGROUND = {
     "benchmarks",
     "changelog",
     "glossary",
-    "questions",
     "readme",
     "tested",
 }
@@ -82,7 +81,9 @@ class Manual:
                     )
                     self._weights.append(page_weight(page.name) * (1 if at else _OPENING_BONUS))
 
-    def search(self, question: str, limit: int = 3) -> list[Passage]:
+    def search(
+        self, question: str, limit: int = 3, *, coverage: float = _LEAST_COVERAGE
+    ) -> list[Passage]:
         """The best passage of each matching section, best first; [] if nothing matches well."""
         question = question[:_LONGEST_QUESTION]
         scores, covered, whole = defaultdict[int, float](float), defaultdict[int, float](float), 0.0
@@ -105,7 +106,7 @@ class Manual:
         for quote in _quotes(question):
             covered.update(dict.fromkeys(self._find(quote), whole))
         ranked = sorted(
-            (at for at in scores if covered[at] >= whole * _LEAST_COVERAGE),
+            (at for at in scores if covered[at] >= whole * coverage),
             key=lambda at: -scores[at] * covered[at] * self._weights[at],
         )
         best: dict[str, Passage] = {}

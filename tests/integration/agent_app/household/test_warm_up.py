@@ -1,7 +1,6 @@
-"""What the household's reader trains before the first turn."""
+"""What the household's reader loads before the first turn."""
 
 import asyncio
-from functools import cache
 from pathlib import Path
 from unittest.mock import Mock
 
@@ -11,16 +10,15 @@ from agent_app.household import scores
 from agent_app.household.reader import Household
 
 
-@pytest.mark.parametrize(("has_talked", "trainings"), [(True, 1), (False, 0)])
-def test_it_trains_once_and_only_where_somebody_has_talked(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, has_talked: bool, trainings: int
+def test_it_trains_once_and_leaves_the_embedding_model_unloaded(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     train, embedder = Mock(), Mock()
-    monkeypatch.setattr(scores, "_of_ngrams", cache(train))
-    household = Household(embedder, tmp_path if has_talked else tmp_path / "new", Mock(), Mock())
+    monkeypatch.setattr(scores, "of_ngrams", train)
+    household = Household(embedder, tmp_path, Mock(), Mock())
 
     async def twice() -> None:
         await asyncio.gather(household.warm_up(), household.warm_up())
 
     asyncio.run(twice())
-    assert (trainings, []) == (train.call_count, embedder.mock_calls)
+    assert (1, []) == (train.call_count, embedder.mock_calls)

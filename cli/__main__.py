@@ -2,6 +2,7 @@
 
 import atexit
 import gc
+import os
 
 from cli.encoding import tolerate_locale
 
@@ -9,6 +10,8 @@ from cli.encoding import tolerate_locale
 # again at its exit.
 gc.set_threshold(400_000)
 atexit.register(gc.freeze)
+# Muster uses none, and the search reads the metadata of every installed package.
+os.environ.setdefault("PYDANTIC_DISABLE_PLUGINS", "__all__")
 
 from cli.main import main  # noqa: E402
 

@@ -3,14 +3,13 @@
 import ssl
 from pathlib import Path
 
-from fleet.home.pki.authority import authority_of
 from fleet.home.settings import Settings
 from standalone.base.errors import SetupFailed
 
 
 def own_ca_file(settings: Settings) -> Path | None:
     """The certificate of this host's CA, if it has one."""
-    path = authority_of(settings).certificate
+    path = settings.home / "ca/ca.crt"  # `authority_of` would load cryptography
     return path if path.exists() else None
 
 

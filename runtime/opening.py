@@ -95,6 +95,17 @@ def known_machines(loaded: Settings) -> list[Machine]:
     return with_inventory_groups(loaded, found)
 
 
+def shown_machines(loaded: Settings) -> list[Machine]:
+    """Like `known_machines`, for commands that change nothing: `variables` may be missing.
+
+    A running API answers in a fraction of the time that loading SQLAlchemy takes.
+    """
+    from clients.status import fetch_machines
+
+    found = fetch_machines(loaded)
+    return known_machines(loaded) if found is None else found
+
+
 def cluster_members(loaded: Settings) -> list[Machine]:
     """Return the machines that belong to the cluster."""
     from fleet.cluster import servers

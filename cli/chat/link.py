@@ -10,17 +10,20 @@ import json
 import queue
 import threading
 from collections.abc import Mapping
+from functools import cached_property
 from pathlib import Path
 from types import TracebackType
-from typing import Any, Self
+from typing import TYPE_CHECKING, Any, Self
 from urllib.parse import urlencode
 
-import httpx
 from websockets.exceptions import ConnectionClosed, InvalidHandshake, InvalidStatus, InvalidURI
 
 from cli.chat.websocket import WebSocket
 from clients.agent_tls import tls_context, untrusted
 from standalone.base.errors import MusterError, SetupFailed
+
+if TYPE_CHECKING:
+    import httpx
 
 _OPEN_SECONDS = 10.0
 _LARGEST = 8 * 1024 * 1024
@@ -47,13 +50,6 @@ class Link:
         self._url = url
         self._headers = {"Authorization": f"Bearer {key}"}
         self._tls = tls_context(ca_file) if url.startswith("https:") else None
-        self._http = httpx.Client(
-            base_url=url,
-            headers=self._headers,
-            verify=self._tls or True,
-            trust_env=False,
-            timeout=30.0,
-        )
         self._seq: int | None = None
         self._epoch: str | None = None
         self._closing = threading.Event()
@@ -61,8 +57,12 @@ class Link:
         self._reader = threading.Thread(target=self._read_all, name="agent", daemon=True)
 
     def __enter__(self) -> Self:
-        self.status = self.get("/api/status")
-        self._socket = self._go_on()
+        try:
+            self._socket = self._go_on()
+        except SetupFailed, ValueError:
+            # This waits longer for a busy agent, and tells a bad URL from a bad certificate.
+            self.get("/api/status")
+            self._socket = self._go_on()
         self._reader.start()
         return self
 
@@ -75,7 +75,25 @@ class Link:
         self._closing.set()
         if self._socket is not None:
             self._socket.close()
-        self._http.close()
+        if "_http" in vars(self):
+            self._http.close()
+
+    @cached_property
+    def status(self) -> Any:
+        """The agent's status. Raises like `get`."""
+        return self.get("/api/status")
+
+    @cached_property
+    def _http(self) -> httpx.Client:
+        import httpx  # slow, and most messages need only the WebSocket
+
+        return httpx.Client(
+            base_url=self._url,
+            headers=self._headers,
+            verify=self._tls or True,
+            trust_env=False,
+            timeout=30.0,
+        )
 
     def say(self, text: str, message_id: str) -> None:
         """Send a chat message; its `reply` signal identifies the turn. Raises SetupFailed."""
@@ -105,6 +123,8 @@ class Link:
 
     def ask(self, method: str, path: str, **parts: Any) -> Any:
         """Send a request with httpx's `parts`, and decode the response. Raises like `get`."""
+        import httpx
+
         try:
             answer = self._http.request(method, path, **parts)
         except (httpx.TransportError, httpx.InvalidURL) as error:

@@ -7,7 +7,7 @@ import typer
 
 from cli.options import AsJson
 from cli.output.applications import print_wake_hints
-from runtime.opening import known_machines, settings_for_machines
+from runtime.opening import settings_for_machines, shown_machines
 from runtime.terminal.render import print_json, print_table
 
 app = typer.Typer(help="What runs on the cluster.")
@@ -36,7 +36,7 @@ def status(
     from fleet.base.error_details import without_details
 
     loaded = settings_for_machines()
-    fleet = known_machines(loaded)
+    fleet = shown_machines(loaded)
     overview = JobOverview(loaded, fleet, history_of(loaded), partial(on_nomad, loaded, fleet))
     if name:
         report = asyncio.run(overview.report(name))
@@ -102,9 +102,9 @@ def logs(
     reader = LogReader(name, redact, lines=lines, machine=machine, history=history, task=task)
     if follow:
         with suppress(KeyboardInterrupt):
-            asyncio.run(follow_logs(loaded, known_machines(loaded), reader, as_json=as_json))
+            asyncio.run(follow_logs(loaded, shown_machines(loaded), reader, as_json=as_json))
         return
-    found = asyncio.run(on_nomad(loaded, known_machines(loaded), reader.read))
+    found = asyncio.run(on_nomad(loaded, shown_machines(loaded), reader.read))
     if as_json:
         print_json(found)
     elif any(log.text or log.error for log in found):

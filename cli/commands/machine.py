@@ -19,6 +19,7 @@ from runtime.terminal.render import print_json, print_result, print_table, since
 from runtime.terminal.timeline import print_timeline
 
 if TYPE_CHECKING:
+    from fleet.home.settings import Settings
     from fleet.machines.hardware import Gpu, Hardware
     from fleet.machines.records import Machine
     from netboot.api.enrol import Enrolment
@@ -39,16 +40,13 @@ def list_machines(
     """List the machines with their state, health, address and time in that state."""
     from cli.output import health_text
     from fleet.machines import groups
-    from fleet.machines.registry import installs, machines
 
-    loaded = settings()
-    with registry(loaded) as opened, opened.read() as session:
-        found = machines.listing(session, retired=retired)
-        if group is not None:
-            from fleet.machines.ansible.inventory_groups import with_inventory_groups
+    loaded, now = settings(), datetime.now(UTC)
+    found, states = _listed(loaded, now, retired=retired)
+    if group is not None:
+        from fleet.machines.ansible.inventory_groups import with_inventory_groups
 
-            found = groups.members(group, with_inventory_groups(loaded, found))
-        granted = installs.newest_grants(session, [machine.id for machine in found])
+        found = groups.members(group, with_inventory_groups(loaded, found))
     if as_json:
         print_json(found)
         return
@@ -56,9 +54,6 @@ def list_machines(
         none = "There are no machines yet: muster machine add NAME"
         typer.echo(none if group is None else f"No machine is in the group {group}.")
         return
-    now = datetime.now(UTC)
-    after = loaded.install_stale_after
-    states = {m.id: installs.shown_state(m, granted.get(m.id), now=now, after=after) for m in found}
     columns = {
         "name": [m.name for m in found],
         "state": [states[m.id] for m in found],
@@ -70,6 +65,26 @@ def list_machines(
     if group is not None or any(m.labels for m in found):
         columns["groups"] = [", ".join(m.groups) for m in found]
     print_table(tuple(columns), list(zip(*columns.values(), strict=True)))
+
+
+def _listed(
+    loaded: Settings, now: datetime, *, retired: bool
+) -> tuple[list[Machine], dict[str, str]]:
+    """The machines, and by id the states to print. Only the registry knows a stale installation."""
+    from clients.status import fetch_machines
+    from fleet.machines.states import MachineState
+
+    found = fetch_machines(loaded, retired=retired)
+    if found is not None and all(m.state is not MachineState.INSTALLING for m in found):
+        found = [m.model_copy(update={"inventory_groups": ()}) for m in found]
+        return found, {m.id: str(m.state) for m in found}
+    from fleet.machines.registry import installs, machines
+
+    with registry(loaded) as opened, opened.read() as session:
+        found = machines.listing(session, retired=retired)
+        granted = installs.newest_grants(session, [machine.id for machine in found])
+    shown = partial(installs.shown_state, now=now, after=loaded.install_stale_after)
+    return found, {m.id: shown(m, granted.get(m.id)) for m in found}
 
 
 @app.command("show")

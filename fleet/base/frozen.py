@@ -8,7 +8,8 @@ from pydantic import BaseModel, ConfigDict, ValidationError
 
 
 class Frozen(BaseModel):
-    model_config = ConfigDict(frozen=True, from_attributes=True)
+    # A process uses few of the models that it imports. Each is built at its first use.
+    model_config = ConfigDict(frozen=True, from_attributes=True, defer_build=True)
 
     @classmethod
     def from_file(cls, path: Path) -> Self | None:
@@ -18,6 +19,13 @@ class Frozen(BaseModel):
         """
         with suppress(OSError, ValidationError):
             return cls.model_validate_json(path.read_bytes())
+
+
+def build_models(base: type[Frozen] = Frozen) -> None:
+    """Build every imported model now, so that the processes forked from this one share them."""
+    for model in base.__subclasses__():
+        model.model_rebuild(raise_errors=False)
+        build_models(model)
 
 
 def example(**fields: Any) -> ConfigDict:

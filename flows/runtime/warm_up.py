@@ -9,6 +9,7 @@ from prefect.settings import get_current_settings
 from sqlalchemy.orm import configure_mappers
 
 from catalogue.entries import all_operations
+from fleet.base.frozen import build_models
 from fleet.base.messages import LANGUAGES
 
 for _name in (
@@ -27,6 +28,7 @@ for _model in (FlowRun, DeploymentResponse):
 for _language in LANGUAGES:
     FluentBundle([_language, "en"])  # loads the locale data
 all_operations()
+build_models()
 configure_mappers()
 
 PASSED_ON = get_current_settings().to_environment_variables(exclude_unset=True)

@@ -36,6 +36,7 @@ VOICE = {
 }
 BENCHMARKS: dict[str, Callable[[], Iterable[Figure]]] = {
     "features": _module("features.timing"),
+    "waits": _module("waits"),
     "volume-backup": _module("volume_backup"),
     "compose": _module("compose"),
     "playbook": _playbook,
@@ -58,7 +59,7 @@ BENCHMARKS: dict[str, Callable[[], Iterable[Figure]]] = {
     "clone": _module("fresh_clone"),
 }
 GROUPS = {
-    "speed": ("features", "clone", "compose", "idle", "idle-fleet"),
+    "speed": ("features", "waits", "clone", "compose", "idle", "idle-fleet"),
     "voice": tuple(VOICE),
 }
 

@@ -26,12 +26,14 @@ PAUSE_SECONDS = 16
 """Longer than Prefect's server counts as busy after a run."""
 WINDOWS = 3
 PICKUPS = 3
+_REST_SECONDS = 1800
 _NAMES = {
     "-m cli up": "up",
     "supervisord": "supervisord",
     "prefect server": "prefect",
     "netboot.serve": "api",
     "agent_app.app": "agent",
+    "conversation.preparation": "preparation",
     "fork_server": "engine",
     "worker start": "worker",
     "local_model.serve": "expert",
@@ -48,6 +50,7 @@ def measure() -> list[Figure]:
         with running_plane(settings, home / "up.out") as up:
             wait_for("the idle model", lambda: _is_unloaded(home), START_SECONDS)
             ours = Tree([up.pid], _name)
+            wait_for("the agent's rest", lambda: _rests(ours), _REST_SECONDS)
             with _stock_prefect(home) as stock:
                 used, peer = zip(*(watch([ours, stock]) for _ in range(WINDOWS)), strict=True)
                 stock_memory = stock.mebibytes()
@@ -65,6 +68,23 @@ def measure() -> list[Figure]:
         total("idle stock Prefect: memory (PSS)", [stock_memory], "MiB"),
         total("idle stock Prefect: written", [x.megabytes_a_day for x in peer], "MB a day"),
     ]
+
+
+def memory_without_model() -> Figure:
+    """Only the memory, once the agent has prepared its caches. It needs no idle host."""
+    with tempfile.TemporaryDirectory(prefix="muster-bench-") as folder:
+        changes = {"agent": True, "agent_port": free_port(), "local_expert": False}
+        settings = settings_in(Path(folder)).model_copy(update=changes)
+        with running_plane(settings, Path(folder, "up.out")) as up:
+            ours, health = Tree([up.pid], _name), f"{settings.agent_url}/healthz"
+            wait_for("the agent's rest", lambda: answers(health) and _rests(ours), _REST_SECONDS)
+            memory = ours.mebibytes()
+    return total("idle `up` without a language model: memory (PSS)", [memory], "MiB", "≤ 550 MiB")
+
+
+def _rests(ours: Tree) -> bool:
+    used = watch([ours], PAUSE_SECONDS)[0].cpu_percent
+    return used["agent"] < 1 and "preparation" not in used
 
 
 def _is_unloaded(home: Path) -> bool:

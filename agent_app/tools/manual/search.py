@@ -35,7 +35,7 @@ _BACKGROUND_WEIGHT = 0.4
 # A guide comes before the other pages on its topic.
 _PART_WEIGHTS = {"reference": 0.7, "design": 0.7}
 # The table of contents, and pages for Muster's own developers.
-_NOT_SEARCHED = {"index", "code-map", "page-developing", "recipes", "stored-formats"}
+_NOT_SEARCHED = {"index", "recipes", "stored-formats"}
 
 
 class Passage(Frozen):

@@ -42,7 +42,7 @@ A policy can also name the agent's own tools. These concern the fleet:
 - Cluster: `cluster`, `cluster_jobs`, `cluster_logs`, `cluster_capacity`, `consul_health`,
   `application_form`, `flow_deploy_expert`
 - Muster: `change_settings`, `set_debug`, `list_keys`, `revoke_key`, `experts`, `language_models`,
-  `use_language_model`
+  `use_language_model`, `show_standby`
 
 These concern the conversation: `code_runner`, `vision`, `read_attachment`, `keep_letter`,
 `search_drawer`, `remove_letter`, `calculate`, `convert_units`, `count_days`, `add_to_date`,

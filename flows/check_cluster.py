@@ -25,6 +25,7 @@ from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import Run, current_run, machines_held
 from flows.runtime.step import run_step, step
 from flows.steps.applications import reconcile
+from flows.steps.cluster.former_agent import stop_former_agent
 from flows.steps.cluster.jobs import on_jobs
 from flows.steps.cluster.join import (
     CERTIFICATES,
@@ -66,6 +67,7 @@ def check_cluster() -> str:
         problems = _find_leader(run, members, log)
         status = _read_status(run, members)
     if members and status.leader:  # before any member is configured from outdated records
+        stop_former_agent(run)
         compare = partial(reconcile.compare, run, members, log)
         differences = run_step("compare with the cluster", compare)
     if status.leader and _join_new_machines(run, log):

@@ -7,6 +7,7 @@ from prefect.logging import get_run_logger
 from fleet.cluster import stale_addresses
 from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import Run, current_run
+from flows.steps.cluster.former_agent import stop_former_agent
 from flows.steps.cluster.readdress import AddressesChanged, Readdressing
 from standalone.base import locks
 from standalone.base.errors import DeadlineExceeded
@@ -23,6 +24,8 @@ def follow_addresses() -> str:
     with ExitStack() as held:
         if not _take_turn(run, held):
             return "Another run is about to follow the addresses."
+        stop_former_agent(run)
+        held.callback(stop_former_agent, run)  # the cluster may have a leader only by then
         work = Readdressing(run, log)
         while True:
             try:

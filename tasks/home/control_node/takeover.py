@@ -9,7 +9,6 @@ from contextlib import suppress
 from datetime import UTC, datetime
 from pathlib import Path
 
-from clients.cluster.workload import on_jobs
 from clients.restic import Snapshot
 from clients.ssh import fencing
 from fleet.backups import contents, status
@@ -168,8 +167,6 @@ def finish(settings: Settings, step: work.Steps) -> None:
         units.start(settings)
     if recovery_record.is_under_way(settings):
         recovery_record.end(settings)
-    with suppress(MusterError):  # there may be no such job, or no leader
-        on_jobs(settings, recovery.fleet_of(settings), lambda jobs: jobs.stop("pipecatapp"))
 
 
 def forget() -> None:

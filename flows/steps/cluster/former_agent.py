@@ -1,0 +1,27 @@
+"""After a takeover, stop the agent's job, which is tied to the former control node."""
+
+from contextlib import suppress
+
+from clients.cluster.nomad_jobs import Jobs
+from fleet.cluster import standby
+from fleet.home import control_node
+from flows.runtime.runs import Run
+from flows.steps.cluster.jobs import on_jobs
+from standalone.base.errors import MusterError
+
+_JOB, _NODE = "pipecatapp", "${node.unique.name}"
+
+
+def stop_former_agent(run: Run) -> None:
+    """Without a leader this must wait for a later run: that PC may have been the only server."""
+    if standby.last_takeover(run.settings):
+        with suppress(MusterError):
+            on_jobs(run, lambda jobs: stop_unless_on(jobs, control_node.name()))
+
+
+def stop_unless_on(jobs: Jobs, machine: str) -> None:
+    spec = jobs.find(_JOB).spec
+    constraints = [each for group in spec["TaskGroups"] for each in group["Constraints"] or ()]
+    tied_to = {each["RTarget"] for each in constraints if each["LTarget"] == _NODE}
+    if not spec["Stop"] and tied_to - {machine}:
+        jobs.stop(_JOB)

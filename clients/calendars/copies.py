@@ -38,6 +38,7 @@ class Copy(Frozen):
     read_at: datetime | None = None
     tried_at: datetime | None = None
     fault: Fault | None = None
+    digest: str = ""
 
     def is_due(self, now: datetime) -> bool:
         pause = RETRY if self.fault else REFRESH
@@ -82,12 +83,12 @@ class Calendars:
         new = connection_of(name, address, user, password, shared=shared)
         if sum(not each.is_called(KIND, new.name) for each in self.connections()) >= MOST_CALENDARS:
             raise localized(InvalidRequest, "calendar-too-many", most=MOST_CALENDARS)
-        found = await self._read(new)
+        found = await self._read(new, Copy())
         if found.fault:
             raise _refusal(found.fault, ", ".join(map(repr, found.choices))[:1000])
         new = new.model_copy(update={"url": found.url})
         await asyncio.to_thread(store_connection, self.settings, new)
-        await asyncio.to_thread(self._keep, new, found)
+        await asyncio.to_thread(self._keep, new, found, Copy())
         return await asyncio.to_thread(self._state, new, "en")
 
     def share(self, name: str, *, shared: bool) -> CalendarState:
@@ -105,13 +106,13 @@ class Calendars:
     async def refresh(self, *, only_due: bool = True) -> None:
         """Read the calendars one after the other. A failure keeps the last copy."""
         for each in await asyncio.to_thread(self.connections):
-            if not only_due or (await asyncio.to_thread(self.copy_of, each)).is_due(
-                datetime.now(UTC)
-            ):
-                await asyncio.to_thread(self._keep, each, await self._read(each))
+            old = await asyncio.to_thread(self.copy_of, each)
+            if not only_due or old.is_due(datetime.now(UTC)):
+                await asyncio.to_thread(self._keep, each, await self._read(each, old), old)
 
-    async def _read(self, connection: Connection) -> Contents:
-        source = Source(**dict(connection), password=connection.secret, now=datetime.now(UTC))
+    async def _read(self, connection: Connection, known: Copy) -> Contents:
+        now = datetime.now(UTC)
+        source = Source(**dict(connection), password=connection.secret, now=now, known=known.digest)
         ended = await run_child(
             [sys.executable, "-m", "clients.calendars.worker"],
             stdin=source.model_dump_json().encode(),
@@ -123,9 +124,13 @@ class Calendars:
             return Contents(fault=Fault.SILENT if ended.stopped is Stop.TIME else Fault.UNREADABLE)
         return await asyncio.to_thread(Contents.model_validate_json, ended.stdout)
 
-    def _keep(self, connection: Connection, found: Contents) -> None:
+    def _keep(self, connection: Connection, found: Contents, known: Copy) -> None:
+        """`known` is the copy that the source was compared with."""
         now, path, old = datetime.now(UTC), self._path(connection), self.copy_of(connection)
-        new = Copy(events=found.events, skipped=found.skipped, read_at=now, tried_at=now)
+        read = known if found.digest == known.digest else found
+        new = Copy(
+            events=read.events, skipped=read.skipped, digest=read.digest, read_at=now, tried_at=now
+        )
         if found.fault:
             new = old.model_copy(update={"tried_at": now, "fault": found.fault})
         if new.fault and new.fault != old.fault:

@@ -3,6 +3,8 @@
 It limits CPU time with a signal, so it needs the main thread.
 """
 
+import hashlib
+import json
 import re
 import signal
 import unicodedata
@@ -41,6 +43,7 @@ _NEEDED = re.compile(
     _FLAGS,
 )
 _REPEATS = re.compile(r"^(?:RRULE|RDATE|RECURRENCE-ID)[:;]", _FLAGS)
+_WITHIN_A_DAY = re.compile(r"P1D|PT(?:1?\dH)?(?:\d?\dM)?(?:\d?\dS)?")
 _TIMES = ("DTSTART", "DTEND", "RECURRENCE-ID")
 
 
@@ -48,17 +51,26 @@ class _TooSlow(BaseException):
     """No library may swallow it."""
 
 
-def expand(text: str, now: datetime) -> Contents:
-    """The events from `PAST` before now to `FUTURE` after it. Raises Unreadable."""
+def expand(text: str, now: datetime, known: str = "") -> Contents:
+    """The events from `PAST` before now to `FUTURE` after it. Raises Unreadable.
+
+    Parsing takes a millisecond an event, so it is left out if the digest is the `known` one.
+    """
     text = _FOLD.sub("", text).replace("\r\n", "\n")
     if text.strip() and not re.search(r"^END:VCALENDAR\s*\Z", text.rstrip("\0\x1a"), _FLAGS):
         raise Unreadable(Fault.CUT)
-    for zone in dict.fromkeys(_ZONE.findall(text)):
+    zones, home, found = [*dict.fromkeys(_ZONE.findall(text))], _home_zone(text), _series(text, now)
+    # Not of the whole text, in which many servers stamp each event with the time of the download.
+    digest = hashlib.sha256(
+        json.dumps([f"{now:%F}", zones, home, sorted(found)]).encode()
+    ).hexdigest()
+    if digest == known:
+        return Contents(digest=digest)
+    for zone in zones:
         with suppress(Exception, _TooSlow), _limited():
             icalendar.Calendar.from_ical(_calendar([zone]))  # the library remembers its zones
-    home = _home_zone(text)
     events, skipped = list[Event](), list[str]()
-    for series in _series(text, now):
+    for series in found:
         try:
             with _limited():
                 events += _occurrences(series, home, now)
@@ -66,7 +78,7 @@ def expand(text: str, now: datetime) -> Contents:
             skipped.append(_line(_value("SUMMARY", series[0])) or "?")
         if len(events) > MOST_EVENTS:
             raise Unreadable(Fault.TOO_LARGE)
-    return Contents(events=tuple(events), skipped=tuple(skipped))
+    return Contents(events=tuple(events), skipped=tuple(skipped), digest=digest)
 
 
 def _home_zone(text: str) -> str:
@@ -85,12 +97,18 @@ def _series(text: str, now: datetime) -> list[list[str]]:
         # Careless feeds give all their events one UID.
         if _REPEATS.search(event):
             key = _value("UID", event) or number
-        elif last_day.isdecimal() and last_day < oldest and not _value("DURATION", event):
+        elif last_day.isdecimal() and last_day < oldest and _is_short(event):
             continue
         else:
             key = number
         found[key].append(f"BEGIN:VEVENT\n{event}\nEND:VEVENT")
     return [*found.values()]
+
+
+def _is_short(event: str) -> bool:
+    """Whether an event has no duration, or one of at most 24 hours."""
+    length = _value("DURATION", event)
+    return not length or bool(_WITHIN_A_DAY.fullmatch(length))
 
 
 def _occurrences(series: Sequence[str], zone: str, now: datetime) -> list[Event]:

@@ -58,20 +58,25 @@ class Event(Frozen):
 
 
 class Source(Frozen):
-    """`name` picks one of an account's calendars."""
+    """`name` picks one of an account's calendars. `known` is the `digest` of the local copy."""
 
     name: str
     url: str = Field(repr=False)
     user: str = ""
     password: str = Field(default="", repr=False)
     now: datetime
+    known: str = ""
 
 
 class Contents(Frozen):
-    """What a source gave. `url` is the calendar's own, and `skipped` are titles of events."""
+    """What a source gave. `url` is the calendar's own, and `skipped` are titles of events.
+
+    If the `digest` is the one that was `known`, nothing has changed, and there are no events.
+    """
 
     url: str = Field(default="", repr=False)
     events: tuple[Event, ...] = ()
     skipped: tuple[str, ...] = ()
     fault: Fault | None = None
     choices: tuple[str, ...] = ()
+    digest: str = ""

@@ -17,7 +17,7 @@ _MOST_MEMORY = 1 << 30
 def contents_of(source: Source) -> Contents:
     try:
         url, text = download(source)
-        return expand(text, source.now).model_copy(update={"url": url})
+        return expand(text, source.now, source.known).model_copy(update={"url": url})
     except Unreadable as error:
         return Contents(fault=error.fault, choices=error.choices)
 

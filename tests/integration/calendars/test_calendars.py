@@ -275,6 +275,7 @@ def test_the_shell_adds_shares_and_removes_a_feed(feed, settings: Settings, monk
     ]
     assert path.stem not in AgentRedactor(settings)(f"It is {url}")
     assert json.loads(muster("share", "bins", "--json"))["shared"]
+    muster("refresh")  # of an unchanged calendar, which keeps its events
     path.write_text("<html>Sign in</html>")
     assert "gives no calendar" in muster("refresh", code=1)
     [kept] = calendars.copy_of(*calendars.connections()).events

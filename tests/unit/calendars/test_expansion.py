@@ -139,3 +139,24 @@ def test_an_address_is_tidied(address: str, expected: tuple[str, str, str]) -> N
 def test_other_addresses_are_refused(address: str) -> None:
     with pytest.raises(InvalidRequest, match="not a calendar's address"):
         connection_of("Family", address, "", "", shared=False)
+
+
+def test_only_a_change_or_a_new_day_is_parsed_again() -> None:
+    other = event("other", "Other", "DTSTART:20270323T090000Z")
+    known = expand(calendar(GOOD, other), NOW).digest
+    stamped = GOOD.replace("SUMMARY", "LAST-MODIFIED:20270320T110000Z\nSUMMARY")
+    assert [0, 2, 1, 2, 2] == [
+        len(expand(calendar(*parts), now, known).events)
+        for parts, now in (
+            ((other, stamped), NOW.replace(hour=13)),
+            ((GOOD.replace("T09", "T10"), other), NOW),
+            ((GOOD,), NOW),
+            ((OWN_ZONE, GOOD, other), NOW),
+            ((GOOD, other), NOW.replace(day=21)),
+        )
+    ]
+
+
+def test_an_old_event_counts_if_its_duration_reaches_the_present() -> None:
+    old = (event(x, x, "DTSTART:20250101T090000Z", f"DURATION:{x}") for x in ("PT1H", "P900D"))
+    assert ["P900D"] == [each.title for each in expand(calendar(*old), NOW).events]

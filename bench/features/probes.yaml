@@ -1,6 +1,6 @@
 ---
 # Each feature's usual size, and what the benchmark asks at each entrance, one input for each repeat.
-# An answer counts only if it matches `shows`. The inputs are model-written; nothing was tuned on them.
+# An answer counts only if it matches `shows`. The inputs are model-written; Muster was not tuned on them.
 machines:
   usual: 10
   unit: machines
@@ -61,7 +61,8 @@ house:
   page: [settings/connections]
 manual:
   shows: backup
-  api: ["/manual-search?q=how+often+are+backups+made", "/manual-search?q=check+a+backup", "/manual-search?q=backup+disk"]
+  api: ["/api/manual-search?q=how+often+are+backups+made", "/api/manual-search?q=check+a+backup",
+        "/api/manual-search?q=backup+disk"]
   chat: [how do I restore a backup, what does the manual say about backups on a USB disk, how do I check a backup]
   page: [manual]
 store:
@@ -70,7 +71,8 @@ store:
   shows: aardvark
   command: [job search aardvark]
   api: ["/api/store?q=aardvark"]
-  chat: [search the store for aardvark]
+  chat: [I want aardvark]
+  chat_shows: cluster  # it finds the application, which then lacks one
   page: [deploy]
 runs:
   usual: 100
@@ -86,7 +88,7 @@ backups:
   shows: "[0-9a-f]{8}"
   command: [backup list]
   api: [/api/backups]
-  chat: [list the backups, show my backups, which backups are there]
-  chat_shows: backup
+  chat: [what do I lose]
+  chat_shows: pc-0|kit
   page: [backups]
   page_shows: repository

@@ -92,14 +92,16 @@ class BackupSearch:
     def folder(self, typed: str, *, recursive: bool = False) -> list[BackupEntry]:
         """The entries of a folder in the first backup, or the file at the path."""
         backup = self._backups[0]
-        path = _meant(typed, self._at(backup, typed), [backup]).path if typed.strip("/.") else ""
+        path = ""
+        if typed.strip("/."):
+            path = _meant(typed, self._at(backup, typed, are_folders=True), [backup]).path
         found = self._repository.contents(backup, path, recursive=recursive)
         return [self._placed(each, backup) for each in found]
 
     def mounted(self) -> list[BackupEntry]:
         """The folders and files that an application's containers mount."""
         sources = {each.source for each in self.paths.mounts}
-        found = self._entries(self._backups[0], sorted(sources))
+        found = self._entries(self._backups[0], sorted(sources), are_folders=True)
         return sorted(found, key=lambda each: each.shown)
 
     def at_path(self, typed: str) -> list[BackupEntry]:
@@ -165,15 +167,17 @@ class BackupSearch:
                 if node["path"].startswith(f"{backup.root}/"):
                     yield backup, _entry_of(node, f"{backup.root}/")
 
-    def _at(self, backup: VolumeBackup, typed: str) -> list[BackupEntry]:
-        groups = (self._entries(backup, each) for each in self.paths.meanings(typed))
+    def _at(
+        self, backup: VolumeBackup, typed: str, *, are_folders: bool = False
+    ) -> list[BackupEntry]:
+        meanings = self.paths.meanings(typed)
+        groups = (self._entries(backup, each, are_folders=are_folders) for each in meanings)
         return next(filter(None, groups), [])
 
-    def _entries(self, backup: VolumeBackup, paths: Sequence[str]) -> list[BackupEntry]:
-        found = list[BackupEntry]()
-        for folder in sorted(set(map(posixpath.dirname, paths))):
-            with suppress(InvalidRequest):
-                found += (x for x in self._repository.contents(backup, folder) if x.path in paths)
+    def _entries(
+        self, backup: VolumeBackup, paths: Sequence[str], *, are_folders: bool
+    ) -> list[BackupEntry]:
+        found = self._repository.entries_at(backup, paths, are_folders=are_folders)
         return [self._placed(each, backup) for each in found]
 
     def _placed(self, entry: BackupEntry, backup: VolumeBackup) -> BackupEntry:

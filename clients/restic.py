@@ -285,7 +285,7 @@ class Restic:
     def _run(
         self, *arguments: str, variables: Mapping[str, str] | None = None, **options: Any
     ) -> str:
-        """Return restic's output. `options` may set `on_line`, `cwd`, `stdin` and `stdout`."""
+        """Return the output. `options` may set `on_line`, `keeps`, `cwd`, `stdin` and `stdout`."""
         if not self._has_answered and arguments[0] != "init":
             self.probe()
         if arguments[0] in _GROWING:
@@ -302,9 +302,10 @@ class Restic:
         seconds: float | None,
         variables: Mapping[str, str],
         on_line: Callable[[str], None] = lambda _: None,
+        keeps: Callable[[str], bool] = lambda _: True,
         **popen: Any,
     ) -> tuple[int, str, str]:
-        """Return the exit code, the output and the errors."""
+        """Return the exit code, the lines of output that it `keeps`, and the errors."""
         inherited = {name: value for name, value in os.environ.items() if name not in _RIVALS}
         own = {"RESTIC_REPOSITORY": self.repository.address, "RESTIC_PROGRESS_FPS": "1"}
         environment = {**inherited, **self.repository.environment, **own, **variables}
@@ -319,7 +320,8 @@ class Restic:
                 interruption.kills(process) if arguments[0] in _INTERRUPTIBLE else nullcontext(),
             ):
                 for line in process.stdout or ():
-                    lines.append(line)
+                    if keeps(line):
+                        lines.append(line)
                     on_line(line)
                 process.wait()
             return process.returncode, "".join(lines), errors.read_text(errors="replace")

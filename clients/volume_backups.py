@@ -115,6 +115,17 @@ class VolumeRestic(Restic):
         lines = self._run("ls", "--no-lock", "--json", *depth, "--", stored, path).split("\n")
         return [node for line in lines if line and "path" in (node := json.loads(line))]
 
+    def nodes_at(
+        self, backup: str, paths: Collection[str], listed: Collection[str]
+    ) -> list[dict[str, Any]]:
+        """The entries with these paths, among those at and in the `listed` paths."""
+
+        def is_wanted(line: str) -> bool:
+            return json.loads(line).get("path") in paths
+
+        arguments = ("ls", "--no-lock", "--json", "--", self.snapshot_of(backup), *listed)
+        return [json.loads(x) for x in self._run(*arguments, keeps=is_wanted).split("\n") if x]
+
 
 class VolumeBackups(VolumeRestic):
     """The backups of this home's volumes. Raises BackupFailed."""
@@ -223,11 +234,7 @@ class VolumeBackups(VolumeRestic):
             nodes = self.own(backup.volume).nodes(
                 backup.id, f"{backup.root}/{path}".rstrip("/"), recursive=recursive
             )
-            found = [
-                _entry(n["path"].removeprefix(backup.root), n["type"], n.get("size", 0), n["mtime"])
-                for n in nodes
-                if f"{n['path']}/".startswith(f"{backup.root}/")
-            ]
+            found = _entries_below(backup.root, nodes)
         else:
             found = self._in_archive(backup, None if recursive else path)
         itself = [each for each in found if each.path == path]
@@ -242,6 +249,24 @@ class VolumeBackups(VolumeRestic):
         below = (e for e in found if e.path and e.path.startswith(path and f"{path}/"))
         inside = (each for each in below if recursive or posixpath.dirname(each.path) == path)
         return sorted(inside, key=lambda each: (each.kind != "folder", each.path))
+
+    def entries_at(
+        self, backup: VolumeBackup, paths: Collection[str], *, are_folders: bool = False
+    ) -> list[BackupEntry]:
+        """The entries that exist at these paths. No others are kept in memory.
+
+        restic prints all that is in a folder, so those that `are_folders` are sought from above.
+        """
+        if not (paths := {*filter(None, paths)}):
+            return []
+        if not backup.root:
+            folders = sorted({*map(posixpath.dirname, paths)})
+            found = {x.path: x for each in folders for x in self._in_archive(backup, each)}
+            return [found[each] for each in sorted(paths & found.keys())]
+        wanted = {f"{backup.root}/{each}" for each in paths}
+        listed = {*map(posixpath.dirname, wanted)} if are_folders else wanted
+        nodes = self.own(backup.volume).nodes_at(backup.id, wanted, listed)
+        return _entries_below(backup.root, nodes)
 
     def size_of(self, backup: VolumeBackup) -> int:
         """The bytes in its files; for an archive, roughly."""
@@ -276,6 +301,14 @@ def _archive_entries(descriptor: int, path: str | None) -> list[BackupEntry]:
         ]
         stream.read()  # the padding
         return found
+
+
+def _entries_below(root: str, nodes: list[dict[str, Any]]) -> list[BackupEntry]:
+    return [
+        _entry(each["path"].removeprefix(root), each["type"], each.get("size", 0), each["mtime"])
+        for each in nodes
+        if f"{each['path']}/".startswith(f"{root}/")
+    ]
 
 
 def _entry(path: str, stored_kind: object, size: int, time: Any) -> BackupEntry:

@@ -53,7 +53,7 @@ def new_home() -> Iterator[Settings]:
 
 
 def first_turns(settings: Settings) -> list[Figure]:
-    """The agent's CPU time. Only the first call in a `new_home` measures first turns."""
+    """Measure the agent's CPU time for its first turns. Valid only once per `new_home`."""
     figures = []
     for what, text in FIRST_TURNS.items():
         seconds = _spent(partial(_muster, settings, "chat", text), _agent_seconds)
@@ -101,7 +101,7 @@ def changed_store(applications: int) -> Figure:
 
 
 def _muster(settings: Settings, *arguments: str) -> None:
-    """`job status` fails without a cluster, after it has loaded everything."""
+    """Run a command. "There is no cluster" is no failure: `job status` has loaded all by then."""
     done = subprocess.run(
         [sys.executable, "-m", "cli", *arguments],
         cwd=PRODUCT,

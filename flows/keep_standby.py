@@ -1,4 +1,4 @@
-"""Make a machine the standby control node, keep it so, and end that."""
+"""Flows that set up, refresh and remove the standby control node."""
 
 import asyncio
 from contextlib import suppress
@@ -94,7 +94,10 @@ def _give_up(run: Run, machine: Machine | None) -> None:
 
 
 def _delete_copy(run: Run, machine: Machine, log: Log) -> str:
-    """A standby that is off may be dead, so it must not stand in the way of another."""
+    """Delete a former standby's copy, and return a sentence about the result.
+
+    An unreachable machine is no error: it may be dead, and must not block choosing a new standby.
+    """
     told = f"{machine.name} is no longer the standby, and its copy is deleted."
     dismiss = partial(_target(run, machine, log).dismiss, status.read(run.settings.home).home_id)
     try:
@@ -119,7 +122,7 @@ def _target(run: Run, machine: Machine, log: Log) -> Target:
 
 
 def _wait_until_in_step(run: Run, machine: Machine) -> None:
-    """The API's thread sends the recent files, and tells how that went."""
+    """Wait until the API's feed thread reports that the standby has the recent files."""
     settings, fleet = run.settings, run.records.fleet()
     is_automatic = standby.is_automatic(machine, own_machine(fleet), fleet)
 

@@ -1,6 +1,6 @@
-"""Stop acting while this control node is alone, because its standby is about to take over.
+"""Deactivate this control node while it is cut off, because its standby is about to take over.
 
-It goes on once the network is back, unless a machine then tells of a later term.
+It resumes once the network is back, unless a machine then reports a later term.
 """
 
 import asyncio
@@ -45,7 +45,10 @@ def gives_way(settings: Settings, fleet: Sequence[Machine], silence: float = mat
 
 
 class CutOffWatch(WorkerThread):
-    """Runs also while Muster is not active, unlike the `feed`."""
+    """Deactivates Muster while the control node is cut off, and reactivates it afterwards.
+
+    Unlike the `feed`, this thread also runs while Muster is inactive.
+    """
 
     def __init__(self, settings: Settings, registry: Registry, feed: StandbyFeed) -> None:
         super().__init__("cut-off", stop_timeout=2.0)
@@ -80,7 +83,7 @@ class CutOffWatch(WorkerThread):
 
 
 def _has_majority(settings: Settings, fleet: Sequence[Machine]) -> bool:
-    """Exchange terms with the servers; return whether most of them answer."""
+    """Exchange terms with the servers; return whether a quorum of them answers."""
     own, voters = own_machine(fleet), [each for each in fleet if servers.is_server(each)]
     hurried = settings.model_copy(update={"connect_timeout": _CONNECT_SECONDS})
 

@@ -1,4 +1,4 @@
-"""Keep the standby in step: send each change, call it every few seconds, and license it.
+"""Keep the standby up to date: send it each change and regular heartbeats, and license it.
 
 The licence in Consul lets the standby take over by itself. It is withdrawn while the standby is not
 in step, because an old copy would lose reminders and bring revoked keys back.
@@ -51,9 +51,10 @@ _DATABASE = "databases/agent.db"
 
 
 class StandbyFeed(WorkerThread):
-    """`contact_at` is the monotonic time of the last call that the standby has taken.
+    """The thread that sends changes and heartbeats to the standby.
 
-    `licence` is what Consul is known to have; None if that is unknown.
+    `contact_at` is the monotonic time of the last heartbeat that the standby accepted. `licence` is
+    the value last known to be in Consul, or None if that is unknown.
     """
 
     def __init__(self, settings: Settings, registry: Registry, prefect: Prefect) -> None:
@@ -69,7 +70,10 @@ class StandbyFeed(WorkerThread):
         self._requested = set[str]()
 
     def poll(self, now: float) -> None:
-        """Raises MusterError if the choice is damaged, or Prefect is unreachable."""
+        """Update the standby if that is due, and start the cleanup of former standbys.
+
+        Raises MusterError if the choice is damaged, or Prefect is unreachable.
+        """
         settings = self._settings
         former = standby.former(settings)
         if not (self._state or former or (settings.home / standby.CHOICE).exists()):
@@ -146,7 +150,10 @@ class StandbyFeed(WorkerThread):
         return rest
 
     def _send(self, link: Link, marks: list[tuple[int, int]]) -> None:
-        """The database is copied first, so that every file that a row refers to is sent too."""
+        """Send the recent files if any has changed.
+
+        The database is copied first, so that every file that a row refers to is sent too.
+        """
         settings, before = self._settings, self._sent
         database = settings.agent_dir / "agent.db"
         with TemporaryDirectory(prefix="muster-standby-") as folder:
@@ -217,7 +224,7 @@ class StandbyFeed(WorkerThread):
             self._state = state
 
     def _start(self, flow: str, machine: Machine, occasion: str) -> None:
-        """One run for each occasion. A run that is under way may do the work already."""
+        """Start the flow once per `occasion`, but not while another of its runs is active."""
         key = f"{flow}-{machine.id}-{occasion}"
         if key in self._requested:
             return

@@ -1,4 +1,4 @@
-"""What this version prepares for the older one, whose own code restores the data in a rollback."""
+"""Prepares the data for a rollback. The older version's own code then restores it."""
 
 import sqlite3
 from contextlib import suppress

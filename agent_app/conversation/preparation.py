@@ -74,7 +74,10 @@ def _stamp(embedder: Embedder) -> bytes:
 
 
 async def _prepare(settings: Settings, embedder: Embedder) -> None:
-    """A turn needs the intents' classifier, and can do without the rest. Raises NoEmbedder."""
+    """Fill the caches, starting with the intent classifier, which every turn needs.
+
+    Raises NoEmbedder.
+    """
     cache = settings.cache_dir
     await embedder.embed([])  # fails early without a model
     learned = settings.agent_dir / "examples.json"
@@ -86,7 +89,7 @@ async def _prepare(settings: Settings, embedder: Embedder) -> None:
 
 
 def _give_way() -> None:
-    """Leave the CPU to others, and be the first to go when memory runs out."""
+    """Lower this process's CPU priority, and make it the OOM killer's first choice."""
     with suppress(OSError):  # a control node's unit forbids it
         os.nice(19)
     with suppress(OSError):
@@ -94,7 +97,7 @@ def _give_way() -> None:
 
 
 def _end_with_agent() -> None:
-    """The agent's end closes the pipe, also if it is killed."""
+    """Exit when standard input closes, which happens when the agent ends or is killed."""
     os.read(sys.stdin.fileno(), 1)
     os._exit(1)
 

@@ -1,4 +1,4 @@
-"""Converts the agent's database for an older version, and takes back what that could not hold.
+"""Converts the agent's database for an older version, and restores the omitted rows later.
 
 Each script `schema/NAME.sql` is undone by `schema/down/NAME.sql`. That lists the rows which it
 deletes or simplifies in the table `aside`: their table, their rowid, and the kind under which the
@@ -54,7 +54,10 @@ class Downgraded:
         return dict(self.older.execute(query))
 
     def write(self, database: Path, folder: Path, name: str) -> None:
-        """Replace `database` by the older one, and put the rest into `folder`. Repeatable."""
+        """Replace `database` with the older copy, and save the omitted rows in `folder`.
+
+        Idempotent.
+        """
         identity = _identity(self.older) or 1 + secrets.randbelow(2**31 - 1)
         self.older.execute(f"PRAGMA user_version = {identity}")
         folder.mkdir(parents=True, exist_ok=True, mode=0o700)
@@ -102,7 +105,7 @@ def downgraded(database: Path, earlier: Path) -> Iterator[Downgraded]:
 
 
 def take_back(connection: sqlite3.Connection, folder: Path, scripts: Path) -> None:
-    """Move in what rollbacks have set aside. A file that this version cannot read stays."""
+    """Import the rows that rollbacks set aside. A file that this version cannot read is kept."""
     for file in sorted(folder.glob(f"{_identity(connection)}-*.db")):
         try:
             with closing(_temporary()) as rest:
@@ -135,7 +138,7 @@ def _copy_rows(
 
 
 def _cron_of(rule: str, moved_to: str, due_at: float | None, zone: str) -> str | None:
-    """The cron expression that rings as a series does after its next ring, if any. Pure."""
+    """The cron expression that matches a series after its next ring; None if none does. Pure."""
     if due_at is None:
         return None
     series, due = Rule.parse(rule), datetime.fromtimestamp(due_at, ZoneInfo(zone))
@@ -159,5 +162,5 @@ def _read_only(path: Path) -> sqlite3.Connection:
 
 
 def _temporary() -> sqlite3.Connection:
-    """SQLite keeps it in memory, and in a deleted file once it grows."""
+    """Open a temporary database, which SQLite keeps in memory until it grows large."""
     return sqlite3.connect("", isolation_level=None)

@@ -1,4 +1,4 @@
-"""Fills a running Muster with a household's things, made of words that a seed draws anew."""
+"""Fills a running Muster with household data, using words drawn at random from a seed."""
 
 import json
 import random
@@ -66,7 +66,10 @@ class Contents:
             self.muster.post("/api/memory", text=text)
 
     def calendar(self, numbers: range) -> None:
-        """Over five years, most of them past. Each tenth event repeats."""
+        """Add events spread over five years, most of them in the past.
+
+        Every tenth event repeats.
+        """
         lines = ["BEGIN:VCALENDAR", "VERSION:2.0", "PRODID:bench"]
         for number in range(numbers.stop):
             days = self.chance.randrange(-1460, 365) if number else 1
@@ -94,7 +97,7 @@ class Contents:
         self.muster.post("/api/house", url=self.assistant.url, token=TOKEN)
 
     def manual(self, _numbers: range) -> None:
-        """It has one size."""
+        """Add nothing: the manual has a fixed size."""
 
     def store(self, numbers: range) -> None:
         applications = {}
@@ -115,7 +118,7 @@ class Contents:
                 prefect.post("/flow_runs/", json=run | own).raise_for_status()
 
     def backups(self, numbers: range) -> None:
-        """Muster makes the first. Bare restic repeats it on earlier days, which is quicker."""
+        """Make the first backup with Muster, and backdated copies with restic, which is quicker."""
         muster, copy = self.muster, self.muster.folder / "backed-up"
         if not numbers.start:
             muster.command("backup", "setup", str(muster.folder / "repository"), "--yes")

@@ -31,7 +31,10 @@ _SHOWS = "text => new RegExp(text, 'i').test(document.querySelector('main')?.inn
 
 @dataclass(frozen=True)
 class Muster:
-    """`folder` has its home, and room for inputs. Each entrance returns the text of its answer."""
+    """A running Muster. `folder` holds its home and the benchmark's input files.
+
+    The methods for the command line, API, chat and page each return the answer's text.
+    """
 
     launcher: Path
     folder: Path
@@ -60,7 +63,7 @@ class Muster:
         return self.post("/api/chat", text=sentence, conversation=uuid4().hex)["text"]
 
     def page(self, view: str, shows: str) -> str:
-        """Load a view with an empty page, until it has all its data."""
+        """Load a view from a blank tab, wait until its data is shown, and return its text."""
         self.browser.goto(f"{self.settings.agent_url}/#/{view}", wait_until="commit")
         try:
             self.browser.wait_for_function(_SHOWS, arg=shows, polling=100)
@@ -75,7 +78,7 @@ class Muster:
 
 @contextmanager
 def running(checkout: Path) -> Iterator[Muster]:
-    """`up` in an empty home, with the agent and its embedding model, but no language model."""
+    """Run `up` in an empty home, with the agent and its embedding model but no language model."""
     with tempfile.TemporaryDirectory(prefix="muster-bench-") as name:
         folder = Path(name)
         for each in ("site", "store/Apps"):

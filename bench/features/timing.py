@@ -54,7 +54,7 @@ class Measured:
 
 
 def measure(against: str | None = None) -> Iterator[Figure]:
-    """Of this checkout, and of the commit `against` with the same inputs."""
+    """Measure this checkout and, if given, the commit `against` with the same inputs."""
     seed, before = secrets.randbelow(10**6), Measured({}, {})
     print(f"  seed {seed}", flush=True)
     now = _measure(PRODUCT, seed)
@@ -87,7 +87,7 @@ def _measure(checkout: Path, seed: int) -> Measured:
 
 
 def _filled(contents: Contents, feature: str, start: int, stop: int) -> bool:
-    """False if this version lacks the feature."""
+    """Add a feature's test data; return False if this version lacks the feature."""
     size = FEATURES[feature].get("usual", 0)
     try:
         getattr(contents, feature)(range(size * start, size * stop))

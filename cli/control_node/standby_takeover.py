@@ -21,7 +21,10 @@ _PAUSE_SECONDS, _ANSWER_SECONDS = 1.0, 10.0
 
 
 def take_over_here(found: Status, *, plan: bool, yes: bool, as_json: bool) -> None:
-    """A takeover that is under way is only followed. Raises MusterError, or Abort."""
+    """Ask for a takeover and wait for it, or only wait if one is already running.
+
+    Raises MusterError or Abort.
+    """
     settings, tell = load_settings(), partial(typer.echo, err=as_json)
     _require_possible(found)
     lines = [
@@ -65,7 +68,10 @@ def _confirm(*, yes: bool) -> None:
 
 
 def _ask(shown: Status) -> Status:
-    """Returns the state just before the request, since the question may have taken long."""
+    """Request the takeover, and return the status from just before the request.
+
+    The status is read again because the owner may have taken a long time to confirm.
+    """
     before = status.read() or shown
     try:
         if control_node.STANDBY.exists():
@@ -76,7 +82,10 @@ def _ask(shown: Status) -> Status:
 
 
 def _wait_for_commit(settings: Settings, before: Status) -> None:
-    """The status also goes when the watch restarts, so only the marker tells of the commit."""
+    """Wait until the standby marker is removed, which shows that the takeover is committed.
+
+    A missing status file proves nothing, since it also disappears when the watch restarts.
+    """
     for _ in attempts(settings.run_timeout, pause=_PAUSE_SECONDS):
         if not control_node.STANDBY.exists():
             return

@@ -10,6 +10,9 @@ from standalone.standby.place import LICENCE_KEY
 
 
 async def write(settings: Settings, fleet: Sequence[Machine], licence: str) -> None:
-    """An empty licence withdraws it. Raises MusterError unless a majority has stored that."""
+    """Store the licence in Consul; an empty string withdraws it.
+
+    Raises MusterError unless a quorum has stored the value.
+    """
     async with led(settings, servers.members(fleet)) as neighbours:
         await neighbours.consul.write(LICENCE_KEY, licence)

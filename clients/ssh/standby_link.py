@@ -1,7 +1,7 @@
-"""An SSH connection that stays open, and brings one part of its copy to the standby.
+"""A persistent SSH connection that sends one part of the control node's copy to the standby.
 
-standalone/standby/receiver.py is the other half. Every method raises MusterError, after which the
-link is of no more use.
+standalone/standby/receiver.py is the other end. Every method can raise MusterError, after which the
+link is unusable.
 """
 
 import json
@@ -75,7 +75,10 @@ def receiver_command(settings: Settings, machine: Machine, part: Part) -> list[s
 
 
 class Link:
-    """Both requests return the label of the standby's part `rest`, if it has that."""
+    """A connection to the standby's receiver.
+
+    `call` and `send` return the label of the standby's `rest` part, or None if it lacks that part.
+    """
 
     def __init__(self, settings: Settings, machine: Machine, command: Sequence[str]) -> None:
         self.machine, self._term = machine, active.read(settings).term.number
@@ -86,12 +89,15 @@ class Link:
         self._answers = cast("IO[bytes]", self._ssh.stdout)
 
     def call(self, order: Order, *, is_in_step: bool) -> Label | None:
-        """Give a sign of life. `is_in_step`: the standby has the latest files."""
+        """Send a heartbeat with the current order.
+
+        `is_in_step`: the standby has the latest files.
+        """
         self._request(order=asdict(order), is_in_step=is_in_step)
         return self._answer()
 
     def send(self, files: Mapping[str, Scanned], label: Label) -> Label | None:
-        """Make these the standby's files, all or none."""
+        """Replace the standby's files with these, atomically."""
         self._request(entries={name: each.entry for name, each in files.items()}, label=label)
         places = {
             digest: (file, number * BLOCK_BYTES)
@@ -124,7 +130,7 @@ class Link:
 
     @contextmanager
     def _watched(self) -> Iterator[None]:
-        """ssh itself notices a dead network, but not a disk that hangs."""
+        """Kill ssh if the block stalls: ssh detects a dead network, but not a hanging disk."""
         (deadline := threading.Timer(_STALL_SECONDS, self._ssh.kill)).start()
         try:
             yield

@@ -24,14 +24,14 @@ _MOST_ROUNDS = 3
 
 
 class Route(NamedTuple):
-    """A backup goes to `target`. If that would die with the volume, `copy` gets it at once."""
+    """Where a backup goes. If `target` is on the volume's machine, `copy` gets it at once too."""
 
     target: Repository
     copy: Repository | None = None
 
 
 def is_enabled(settings: Settings) -> bool:
-    """An owner who has chosen a longer interval gets no backups in between."""
+    """Whether frequent backups are on. They require the hourly backup interval."""
     return settings.backup_frequent and settings.backup_interval_hours == 1
 
 
@@ -43,7 +43,10 @@ def round_at(settings: Settings, now: datetime) -> datetime | None:
 
 
 def interval(last: Latest) -> timedelta | None:
-    """10, 20 or 30 minutes, by the cost of the last backup; None if the hourly ones must do."""
+    """The time between a volume's frequent backups: 10, 20 or 30 minutes, by the last one's cost.
+
+    None if the volume gets only its scheduled backups.
+    """
     is_troubled = last.suspicion or last.damage or last.inconsistent_backup
     if not last.saved_at or is_troubled or last.has_frequent_failed or last.interval_hours > 1:
         return None
@@ -64,7 +67,7 @@ def is_due(last: Latest, now: datetime) -> bool:
 
 
 def is_awake(machine: Machine) -> bool:
-    """Whether it has passed its last check, and is not about to go down."""
+    """Whether the machine is ready, passed its last health check and has no planned downtime."""
     health = machine.health
     is_up = health.status == "online" and not (health.downtime or health.failing_since)
     return is_up and machine.state is MachineState.READY

@@ -1,6 +1,6 @@
-"""The frequent backups that a preview has named. They last until its approval has long expired.
+"""Protects the frequent backups that a preview names, until long after its approval expires.
 
-Each is an empty file, whose time is that of the last preview.
+Each such backup has an empty marker file, whose modification time is that of the last preview.
 """
 
 import time

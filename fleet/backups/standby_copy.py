@@ -1,4 +1,4 @@
-"""Which of a backup's files reach the standby at once, and when the rest is sent anew."""
+"""Decides which files the standby gets on every change, and when the others are sent again."""
 
 import hashlib
 from collections.abc import Mapping, Sequence
@@ -37,7 +37,10 @@ def recent_files(settings: Settings) -> dict[str, Path]:
 
 
 def change_marks(settings: Settings) -> list[tuple[int, int]]:
-    """Cheap to read, and different after most changes. The first is the agent's database's."""
+    """Modification times and sizes that cheaply reveal most changes to the home.
+
+    The first pair is for the agent's database.
+    """
 
     def mark(*paths: Path) -> tuple[int, int]:
         found = [path.stat() for path in paths if path.exists()]
@@ -48,7 +51,7 @@ def change_marks(settings: Settings) -> list[tuple[int, int]]:
 
 
 def edition(settings: Settings, fleet: Sequence[Machine], now: datetime) -> str:
-    """Changes with each backup, update or change of the machines, and at least daily."""
+    """A digest that changes with each backup, update or change of the machines, and daily."""
     known = sorted(
         (m.id, m.name, m.address or "", m.can_be_managed, m.ssh_host_keys) for m in fleet
     )
@@ -58,7 +61,7 @@ def edition(settings: Settings, fleet: Sequence[Machine], now: datetime) -> str:
 
 
 def lag_of(rest: Mapping[str, Any] | None, stamp: str) -> Lag:
-    """How a standby lags whose part `rest` has this label. Pure."""
+    """Why the standby is behind, given the label of its `rest` part; "" if it is not. Pure."""
     if rest is None:
         return "incomplete"
     return "" if rest["stamp"] == stamp else "other_version"

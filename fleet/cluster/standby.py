@@ -27,7 +27,7 @@ class Choice(Frozen):
 
 
 class Freshness(Frozen):
-    """The state of the standby's copy. It has been in this `lag` `since` then.
+    """The state of the standby's copy. `since` is the time at which the current `lag` began.
 
     `rest_at` is the time of the part that follows each backup. `is_armed`: it would take over by
     itself. `detail` is in English, and may quote the machine.
@@ -90,7 +90,10 @@ def is_automatic(standby: Machine, own: Machine | None, fleet: Sequence[Machine]
 
 
 def freshness(settings: Settings) -> Freshness | None:
-    """None before the first contact. Check its `machine`: it may be about an earlier standby."""
+    """The last recorded state of the standby's copy; None before the first contact.
+
+    Callers must check its `machine`, which may be an earlier standby.
+    """
     return Freshness.from_file(_freshness_path(settings))
 
 

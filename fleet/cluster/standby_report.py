@@ -34,7 +34,7 @@ class StandbyReport(Frozen):
 
 
 def read(settings: Settings, fleet: Sequence[Machine]) -> StandbyReport | None:
-    """None without a standby. Raises DamagedFile."""
+    """The report on the standby; None if there is no standby. Raises DamagedFile."""
     if not (machine := standby.chosen(settings, fleet)):
         return None
     state = standby.freshness(settings)
@@ -59,12 +59,12 @@ def candidates(settings: Settings, fleet: Sequence[Machine]) -> tuple[str, ...]:
 
 
 def follows(settings: Settings) -> list[Text]:
-    """For the plan of an update or a rollback."""
+    """The note about the standby in the plan of an update or rollback; empty without a standby."""
     return [Text("standby-follows-update")] if (settings.home / standby.CHOICE).exists() else []
 
 
 def how(settings: Settings, machine: str, *, is_automatic: bool) -> Text:
-    """Whether the standby takes over by itself, or by hand."""
+    """The sentence that says whether the takeover is automatic or manual."""
     return Text(
         "standby-automatic" if is_automatic else "standby-by-hand",
         machine=machine,

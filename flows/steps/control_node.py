@@ -8,7 +8,10 @@ from tasks.home.move.target import Target
 
 
 def prepare(target: Target, *, as_standby: bool = False) -> None:
-    """What the machine has already is not sent again. The caller holds its lock."""
+    """Install Muster and copy boot files and models, skipping what the machine already has.
+
+    The caller holds the machine's lock.
+    """
 
     def install() -> None:
         files = contents.installation(target.settings, target.machine, as_standby=as_standby)

@@ -1,4 +1,4 @@
-"""What the Consul on the standby says. Without an answer, nobody is heard and nobody agrees."""
+"""Queries the standby's local Consul agent. No answer means no sign of life and no licence."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ def hears(order: Order) -> bool:
 
 
 def licence(order: Order) -> Licence:
-    """A consistent read, which the leader answers only after it has asked a majority."""
+    """Whether Consul licenses a takeover. The read is consistent, so it needs a quorum."""
     status, body = _get(order, f"/v1/kv/{LICENCE_KEY}?consistent&raw")
     if status not in {HTTPStatus.OK, HTTPStatus.NOT_FOUND}:
         return "no_majority"

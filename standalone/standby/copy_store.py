@@ -42,7 +42,10 @@ def digest_of(block: bytes) -> str:
 
 @dataclass(frozen=True)
 class CopyStore:
-    """Raises sqlite3.Error or OSError. Names are stored as JSON, since they may not be UTF-8."""
+    """Stores the blocks and file entries of one part. Methods raise sqlite3.Error or OSError.
+
+    Names are stored as JSON, since they may not be UTF-8.
+    """
 
     _connection: sqlite3.Connection
 
@@ -59,7 +62,10 @@ class CopyStore:
             connection.execute("REPLACE INTO blocks VALUES (?, ?)", (digest_of(block), block))
 
     def switch(self, entries: Mapping[str, Entry], label: Mapping[str, Any]) -> None:
-        """Make these the files, durably. Raises ValueError, and keeps the former ones."""
+        """Replace the stored files with `entries`, atomically and durably.
+
+        Raises ValueError for an unsafe name or a missing block; the old files then stay.
+        """
         if any(PurePath(name).is_absolute() or ".." in PurePath(name).parts for name in entries):
             raise ValueError("A name leads out of the copy.")
         rows = {(json.dumps(name), json.dumps(entry)) for name, entry in entries.items()}

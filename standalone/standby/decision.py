@@ -1,7 +1,7 @@
 """When a standby takes over, and when a control node that is cut off stops acting. Pure.
 
-The two decisions fit together: a control node gives way after half of the silence that its standby
-waits for. Both count from their last contact or their own start, never by the wall clock.
+The control node stops after half of the silence that its standby waits for. Both measure from their
+last contact or their own start, never by the wall clock.
 """
 
 from __future__ import annotations
@@ -18,10 +18,10 @@ Licence = Literal["granted", "withdrawn", "no_majority"]
 
 @dataclass(frozen=True)
 class Look:
-    """What a standby knows. `silence` is in seconds, since any sign of life or its own start.
+    """What a standby observes. `silence` is the seconds since any sign of life or its own start.
 
-    `is_followed`: Muster has called for as long as its PC was heard. `has_router`: the standby
-    reaches the household's network, and is not on an island with the other servers.
+    `is_followed`: Muster kept sending heartbeats for as long as its PC was reachable. `has_router`:
+    the standby reaches the household's network, not only the other servers.
     """
 
     silence: float

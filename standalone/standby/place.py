@@ -1,4 +1,4 @@
-"""What a standby keeps for its control node: the two parts of its copy, and its order."""
+"""The files that a standby keeps: the two parts of its copy, and the control node's order."""
 
 from __future__ import annotations
 
@@ -21,10 +21,11 @@ LICENCE_KEY = "muster/standby"
 
 @dataclass(frozen=True)
 class Order:
-    """Whom to watch, and what to say. `host` and `port` are those of the control node's SSH.
+    """The control node's instructions to its standby: what to watch, and which messages to send.
 
-    Its downtime is planned until `rests_until`, in seconds since the epoch. `licence` is empty if
-    no majority could confirm its death. `messages` has a title and a body for each occasion.
+    `host` and `port` are the control node's SSH address. Its planned downtime ends at
+    `rests_until`, in seconds since the epoch. `licence` is empty if no quorum could confirm its
+    death. `messages` has a title and a body for each occasion.
     """
 
     control: str
@@ -42,7 +43,11 @@ class Order:
 
 
 class Call(NamedTuple):
-    """Muster's last call, by the monotonic clock; and by the wall clock, its last in step."""
+    """The times of Muster's heartbeats.
+
+    `heard_at` is the last one, by the monotonic clock. `in_step_at` is the last one at which the
+    copy was up to date, by the wall clock.
+    """
 
     heard_at: float
     in_step_at: float
@@ -64,7 +69,7 @@ class Place:
 
     @property
     def unfollowed(self) -> Path:
-        """Exists if the control node has run for long without calling, so the copy may be old."""
+        """A marker: the control node ran for long without heartbeats, so the copy may be old."""
         return self.folder / "unfollowed"
 
     @property
@@ -102,7 +107,7 @@ class Place:
             atomic_write(self.folder / "order.json", json.dumps(asdict(order)), 0o600)
 
     def last_call(self) -> Call | None:
-        """None if there has been none since this computer booted."""
+        """Muster's last heartbeat; None if there has been none since this computer booted."""
         try:
             return Call(*json.loads(self._call.read_bytes()))
         except FileNotFoundError:
@@ -113,7 +118,7 @@ class Place:
         atomic_write(self._call, json.dumps(call))
 
     def recent_at(self) -> float | None:
-        """The last moment at which the recent part is known to have been the control node's."""
+        """The last time at which the `recent` part is known to have matched the control node."""
         label, call = self.label("recent"), self.last_call()
         return max(label["at"], call.in_step_at if call else 0) if label else None
 

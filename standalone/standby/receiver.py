@@ -19,7 +19,7 @@ from standalone.standby.place import Call, Order, Part, Place
 
 
 def serve(place: Place, part: Part, requests: IO[bytes], answers: IO[bytes]) -> None:
-    """Follow requests until they end. Raises ValueError if one is refused."""
+    """Handle requests until the input ends. Raises ValueError if one is refused."""
 
     def answer(value: object) -> None:
         answers.write(json.dumps(value).encode() + b"\n")

@@ -1,4 +1,4 @@
-"""What the standby's watch tells this computer's other programs, and how they ask it to act."""
+"""The status file of the standby's watch, and the socket on which it takes a takeover request."""
 
 from __future__ import annotations
 
@@ -34,13 +34,13 @@ class Status:
 
     @property
     def can_take_over(self) -> bool:
-        """Whether a request would be followed now."""
+        """Whether the watch would accept a takeover request now."""
         has_copy = self.recent_at is not None and self.rest_at is not None
         return has_copy and self.verdict != "following" and not self.is_taking_over
 
 
 def read() -> Status | None:
-    """None unless this computer is a standby."""
+    """The watch's current status; None unless this computer is a standby."""
     try:
         return Status(**json.loads(_FILE.read_bytes()))
     except FileNotFoundError:
@@ -52,6 +52,9 @@ def write(status: Status) -> None:
 
 
 def ask_to_take_over() -> None:
-    """The watch ignores this while the control node answers. Raises OSError."""
+    """Ask the watch to take over, which it ignores while the control node answers.
+
+    Raises OSError.
+    """
     with socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM) as asking:
         asking.sendto(b"take over", str(REQUESTS))

@@ -36,7 +36,10 @@ _STEP = (sys.executable, "-P", "-m", "cli.control_node.arrival")
 
 
 class Watch:
-    """Times are monotonic, and begin with this program, so a power cut starts the wait anew."""
+    """Watches the control node, and takes over when it is dead.
+
+    Times are monotonic and count from this program's start, so a power cut restarts the wait.
+    """
 
     def __init__(self, place: Place) -> None:
         self._place = place
@@ -87,7 +90,10 @@ class Watch:
         return found
 
     def _answers(self, order: Order, *, is_final: bool) -> bool:
-        """Muster's calls, else gossip, else SSH: an update stops only Muster."""
+        """Whether the control node is alive, by Muster's heartbeats, Consul's gossip or SSH.
+
+        Heartbeats alone are not enough, because an update stops Muster while the PC runs on.
+        """
         now, call = time.monotonic(), self._place.last_call()
         heard_at = call.heard_at if call else -_CALL_SECONDS
         self._answered_at = max(self._answered_at, heard_at)
@@ -119,13 +125,13 @@ class Watch:
             self._publish(is_taking_over=False, error=error, attempts=self._status.attempts + 1)
 
     def _run(self, step: str) -> str:
-        """Returns why it has failed."""
+        """Run a takeover step in a child process; return its error message, or "" on success."""
         done = subprocess.run([*_STEP, step], stderr=subprocess.PIPE, text=True, check=False)
         sys.stderr.write(done.stderr)
         return (cause_in(done.stderr) or f"The step {step} failed.") if done.returncode else ""
 
     def _notify(self, order: Order, occasion: str) -> None:
-        """Each target gets it once in an outage."""
+        """Send the occasion's notification, at most once per target and outage."""
         if time.monotonic() >= self._notify_at:
             title, body = order.messages[occasion]
             record = self._place.folder / f"sent-{occasion}"
@@ -142,7 +148,10 @@ class Watch:
 
 
 def _greets(order: Order) -> bool:
-    """Whether its SSH server answers. After a power cut, another PC may have its address."""
+    """Whether the control node's SSH server answers with a known host key.
+
+    The key is checked because another PC may have that address after a power cut.
+    """
     shown = output_or_nothing(["ssh-keyscan", "-T", "10", "-p", str(order.port), order.host])
     keys = {" ".join(line.split()[1:]) for line in shown.splitlines() if not line.startswith("#")}
     return bool(keys.intersection(order.host_keys or keys))

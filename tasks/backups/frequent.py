@@ -1,7 +1,7 @@
 """One round of frequent backups: `python -m tasks.backups.frequent`.
 
-It wakes nothing and reports nothing. The hourly backup meets any lasting fault, and reports that.
-For an unchanged volume, it neither opens a repository nor takes the backup lock.
+A round wakes no machine and reports no failure; the hourly backup hits any lasting failure and
+reports it. For an unchanged volume, a round neither opens a repository nor takes the backup lock.
 """
 
 import logging
@@ -91,7 +91,7 @@ def _has_changed(settings: Settings, fleet: Sequence[Machine], due: Due) -> bool
 
 @contextmanager
 def _locked(settings: Settings) -> Iterator[None]:
-    """A restore ends the round."""
+    """Hold the backup lock and the round's lock. A restore may interrupt the block."""
     with (
         locks.hold(contents.lock_path(settings), what="The backup lock", timeout=_LOCK_SECONDS),
         locks.hold(contents.frequent_lock_path(settings), what="The round", timeout=_LOCK_SECONDS),

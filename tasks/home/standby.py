@@ -14,7 +14,12 @@ from tasks.backups import identity, save, work
 
 
 def send_rest(settings: Settings, machine: Machine, fleet: Sequence[Machine]) -> None:
-    """It gives way to a restore, as a backup does. Raises MusterError."""
+    """Send the standby the `rest` part of its copy.
+
+    A restore may interrupt this, as it may a backup.
+
+    Raises MusterError.
+    """
 
     def send() -> None:
         label = {
@@ -32,7 +37,7 @@ def send_rest(settings: Settings, machine: Machine, fleet: Sequence[Machine]) ->
 
 
 def rest_of(backup: Path) -> dict[str, Path]:
-    """The files that do not follow each change. The standby keeps its own host keys."""
+    """A backup's files that are not sent on every change, without the SSH host keys."""
     names = (path.relative_to(backup) for path in backup.rglob("*"))
     return {
         str(name): backup / name

@@ -17,7 +17,7 @@ _CI_PASSED = "release-ci-passed"
 
 @dataclass(frozen=True)
 class Missing:
-    """`undeclared` has the names under `release` that are no entry."""
+    """What a release still lacks. `undeclared` lists names under `release` that match no entry."""
 
     entries: tuple[Standing, ...]
     undeclared: tuple[str, ...]
@@ -40,7 +40,7 @@ class Missing:
 
 
 def missing(root: Path, reports: Path) -> Missing:
-    """Raises InvalidRequest outside a clone."""
+    """What the checkout still lacks for a release. Raises InvalidRequest outside a clone."""
     declared, note = entries.read(root), reports / _CI_PASSED
     chosen = [each for each in declared.entries if each.name in declared.release]
     since = checkout.last_change(root, declared.pins)
@@ -53,7 +53,7 @@ def missing(root: Path, reports: Path) -> Missing:
 
 
 def run_ci(root: Path, reports: Path) -> None:
-    """Record a pass, unless the checkout has changed meanwhile."""
+    """Run CI and record a pass, unless the checkout has changed meanwhile."""
     commit = checkout.commit(root)
     has_passed = subprocess.call([root / CI]) == 0
     if has_passed and not checkout.changed_since(root, commit):

@@ -14,7 +14,7 @@ _LETTER = b"Your insurance policy has the number 4711."
 
 @dataclass
 class Family:
-    """`keys` has the secrets by name, also of revoked keys."""
+    """A household that uses the agent's API. `keys` maps names to secrets, even revoked ones."""
 
     settings: Settings
     keys: dict[str, str] = field(default_factory=dict)
@@ -69,7 +69,10 @@ class Family:
         self.send("olga", "POST /api/drawer", files=letter).raise_for_status()
 
     def check_the_release(self, before: dict[str, Any]) -> None:
-        """`before` has the reminders from just before the rollback."""
+        """Assert what 0.7.0 serves after the rollback.
+
+        `before` has the reminders from before it.
+        """
         reminders = self.reminders()
         assert ["bread", "milk", "tea", "templates"] == self.items()
         assert {"tablets": "0 7 * * *", "choir": "0 18 * * 5", "dentist": None, "bins": None} == {

@@ -18,9 +18,9 @@ from standalone.base.product import PRODUCT
 
 
 def check_standby(settings: Settings, machine: Machine, fleet: Sequence[Machine] = ()) -> None:
-    """Raise InvalidRequest unless the machine can be the standby now, or an SSH error.
+    """Raise InvalidRequest unless the machine can be the standby now. SSH errors propagate.
 
-    The present standby is refreshed whatever it runs: it has the keys already.
+    The current standby may run applications as root, because it already has the keys.
     """
     name = machine.name
     if not control_node.addresses():

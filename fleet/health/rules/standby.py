@@ -17,7 +17,10 @@ _NEWS_FOR = timedelta(days=3)
 def stale(
     report: StandbyReport, saved_at: datetime | None, now: datetime, *, is_refreshing: bool
 ) -> Iterator[Finding]:
-    """`saved_at` is the time of the home's newest backup. A planned downtime is no problem."""
+    """Yield a finding if the standby's copy is out of date, except during planned downtime.
+
+    `saved_at` is the time of the home's newest backup.
+    """
     if report.is_off or (is_refreshing and report.lag != "unreachable"):
         return
     name, rest_at = report.machine, report.rest_at
@@ -43,7 +46,10 @@ def took_over(
     is_back: bool,
     has_applications: bool,
 ) -> Iterator[Finding]:
-    """For three days, or until there is a standby again. The last two describe the former PC."""
+    """Yield a finding for three days after a takeover, or until there is a new standby.
+
+    `is_back` and `has_applications` describe the former control node.
+    """
     if has_standby or now - takeover.at > _NEWS_FOR:
         return
     facts = {"by_hand": int(takeover.is_by_hand), "waiting": int(has_applications and not is_back)}

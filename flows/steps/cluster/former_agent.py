@@ -13,7 +13,11 @@ _JOB, _NODE = "pipecatapp", "${node.unique.name}"
 
 
 def stop_former_agent(run: Run) -> None:
-    """Without a leader this must wait for a later run: that PC may have been the only server."""
+    """Stop the agent's job if a takeover has left it on the former control node.
+
+    Errors are ignored, and a later run tries again: if that PC was the only server, there is no
+    leader.
+    """
     if standby.last_takeover(run.settings):
         with suppress(MusterError):
             on_jobs(run, lambda jobs: stop_unless_on(jobs, control_node.name()))

@@ -30,7 +30,7 @@ exec "$@"
 
 
 def choose(tree: Tree, scan: Scan, spool: Path) -> set[str]:
-    """The files and small folders that have changed last; none if copies would not help."""
+    """The recently changed files and small folders to copy; empty if copying would not help."""
     room = min(_MOST_BYTES, shutil.disk_usage(spool).free - _RESERVED_BYTES)
     if len(scan.versions) < _FEWEST_ENTRIES or scan.unsaved_bytes > room:
         return set()
@@ -59,7 +59,7 @@ def make(root: str, paths: Collection[str], folder: Path, seconds: float) -> boo
 
 
 def mounting(root: str, paths: Collection[str], folder: Path) -> list[str]:
-    """The start of a command line whose program sees the copies. No other process does."""
+    """A command prefix that mounts the copies over their originals, for that command only."""
     pairs = [x for each in paths for x in (str(folder / os.path.relpath(each, root)), each)]
     return ["unshare", "--mount", "sh", "-c", _MOUNT, "sh", *pairs, "--"]
 

@@ -1,6 +1,7 @@
-"""A standby's own steps, as root. standalone/standby/watch.py decides when they run.
+"""The takeover steps, run as root on the standby. standalone/standby/watch.py decides when.
 
-It arrives as a move does (`arrival.py`), but from its own copy, and commits by itself.
+They work like the arrival after a move (`arrival.py`), but restore the standby's own copy and
+commit without the former control node.
 """
 
 import asyncio
@@ -61,7 +62,7 @@ def start_watch() -> None:
 
 
 def unpack(folder: Path) -> str:
-    """Make the copy a backup in a new folder. Returns the control node's name."""
+    """Write the standby's copy into a new folder as a backup; return the control node's name."""
     order, now = _PLACE.order(), datetime.now(UTC)
     recent_at, rest = _PLACE.recent_at(), _PLACE.label("rest")
     if not (order and recent_at and rest):
@@ -107,7 +108,10 @@ def adapt(folder: Path, order: Order, record: standby.Takeover) -> None:
 
 
 def keep_withdrawals(folder: Path) -> None:
-    """By hand, also a standby that was away takes over. A backup may then know of revocations."""
+    """Before a manual takeover, apply the revocations from backups that are newer than the copy.
+
+    The owner can make a standby take over even if it was offline and missed those revocations.
+    """
     home = folder / "home"
     record, kit = (
         standby.Takeover.from_file(home / standby.TAKEOVER),
@@ -136,7 +140,11 @@ def note_loaded() -> None:
 
 
 def commit(finishing_unit: str) -> None:
-    """Tell the machines first, where a control node that boots now would look."""
+    """Record the new term on the machines, then start Muster here.
+
+    The machines come first, because a former control node that boots now checks them for a later
+    term.
+    """
     privileges.drop(HOME.owner())
     settings = load_settings().model_copy(update={"connect_timeout": _CONNECT_SECONDS})
     fleet, record = recovery.fleet_of(settings), standby.last_takeover(settings)

@@ -114,7 +114,7 @@ def stored(home: Settings, name: str) -> list[str]:
 
 
 def files_below(folder: Path) -> dict[Path, int]:
-    """Opening SQLite changes its shared memory, and with that its folder."""
+    """The change time of each file, except SSH's files and SQLite's, which a mere read changes."""
     found = (each for each in folder.rglob("*") if each.is_file() and ".db" not in each.name)
     return {each: each.stat().st_ctime_ns for each in found if "ssh" not in each.parts}
 
@@ -123,7 +123,9 @@ def last(home: Settings) -> Latest:
     return volume_status.read(home)[NOTES]
 
 
-def test_a_change_is_saved_and_the_loss_counts_from_then(home, tmp_path) -> None:
+def test_a_change_is_backed_up_and_the_possible_loss_counts_from_that_backup(
+    home, tmp_path
+) -> None:
     assert [NOTES] == round_after(home, "written after the hourly backup")
     assert ["hourly", "frequent"] == stored(home, "a")
     repository = VolumeRepository(home)
@@ -145,7 +147,7 @@ def test_an_unchanged_volume_writes_nothing_and_needs_no_lock(home, tmp_path) ->
     assert before == files_below(tmp_path)
 
 
-def test_a_home_of_an_earlier_release_gets_them_without_an_hourly_backup(home) -> None:
+def test_an_upgraded_home_gets_frequent_backups_before_its_next_hourly_one(home) -> None:
     known = last(home).model_dump_json(include={"saved_at", "saved_in", "size", "files"})
     (home.home / "volume-backups.json").write_text(f'{{"{NOTES}": {known}}}')
     assert [[NOTES], []] == [round_after(home), round_after(home)]
@@ -167,7 +169,7 @@ def test_a_round_keeps_no_computer_awake(home, monkeypatch) -> None:
 
 @pytest.fixture
 def sleeper(home: Settings) -> Iterator[socket.socket]:
-    """The first repository moves to a sleeping machine, whose SSH port this socket is."""
+    """Move the first repository to a sleeping machine, and yield that machine's SSH socket."""
     with socket.create_server(("127.0.0.2", 0)) as port:
         port.setblocking(False)
         now = datetime.now(UTC)
@@ -242,7 +244,7 @@ def test_thinning_spares_the_hourly_backups_and_one_that_a_preview_named(home, m
 
 
 def test_each_round_is_one_process_and_no_prefect_run(prefect, tmp_path, request, capfd) -> None:
-    """Its machine is not in the fleet, so the round has nothing to do."""
+    """The volume's machine is not in the fleet, so the round has nothing to do."""
     settings, start = settings_below(tmp_path), datetime(2027, 1, 9, 11, 47, tzinfo=UTC)
     settings.home.mkdir()
     volume_status.update(settings, NOTES, saved_at=start)

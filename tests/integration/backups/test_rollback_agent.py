@@ -70,7 +70,9 @@ def convert(live: Path, older: Path) -> dict[str, int]:
 
 
 @pytest.mark.timeout(1200)
-def test_the_release_serves_what_was_written_and_the_rest_returns(tmp_path: Path) -> None:
+def test_a_rollback_keeps_new_data_and_the_next_update_restores_the_omitted_rows(
+    tmp_path: Path,
+) -> None:
     def ask_release(*words: str) -> None:
         command = [sys.executable, "-m", "cli.self_update", *words]
         subprocess.run(command, cwd=release, env=variables(settings), check=True)
@@ -122,7 +124,7 @@ def test_every_script_since_the_release_can_be_undone(tmp_path: Path, last: str)
         (";UNTIL=20300201T070000", "[]", "2030-01-05T07:00", None),
     ],
 )
-def test_a_series_becomes_cron_only_if_that_rings_alike(tmp_path, more, moved_to, due, cron):
+def test_a_series_becomes_cron_only_if_the_times_stay_the_same(tmp_path, more, moved_to, due, cron):
     live, older = (database_until(x, tmp_path) for x in (SCRIPTS[-1], LAST_OF_RELEASE))
     with closing(sqlite3.connect(live)) as connection, connection:
         connection.execute(
@@ -134,7 +136,7 @@ def test_a_series_becomes_cron_only_if_that_rings_alike(tmp_path, more, moved_to
     assert {cron} == sqlite.values(older, "(SELECT cron FROM reminders)")
 
 
-def test_nothing_returns_into_another_database(tmp_path: Path) -> None:
+def test_rows_set_aside_are_not_imported_into_a_new_database(tmp_path: Path) -> None:
     live, older = (database_until(x, tmp_path) for x in (SCRIPTS[-1], LAST_OF_RELEASE))
     sqlite.execute(live, [LETTER])
     assert {"letters": 1} == convert(live, older)

@@ -48,7 +48,9 @@ def running(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Settings]:
         ("chat what time is it", "It is "),
     ],
 )
-def test_it_loads_nothing_slow(running: Settings, command: str, printed: str) -> None:
+def test_a_common_command_imports_no_slow_package(
+    running: Settings, command: str, printed: str
+) -> None:
     output, slow = muster(running, command)
     assert printed in output
     assert set() == slow
@@ -61,7 +63,7 @@ def test_the_registry_lists_the_same_machines_while_the_api_is_down(running: Set
     assert read.partition("import time:")[0] == asked.partition("import time:")[0]
 
 
-def test_importing_a_model_does_not_build_it() -> None:
+def test_importing_a_pydantic_model_does_not_build_its_schema() -> None:
     code = "from fleet.machines.records import Machine; assert not Machine.__pydantic_complete__"
     subprocess.run([sys.executable, "-c", code], check=True)
 

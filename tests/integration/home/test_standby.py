@@ -141,7 +141,7 @@ def names_of_keys(settings):
     return [key.name for key in Keyring(settings).listing()]
 
 
-def test_it_is_licensed_once_it_has_both_parts(pair):
+def test_the_standby_is_licensed_once_it_has_both_parts_of_its_copy(pair):
     assert ("incomplete", "", 1) == (pair.poll().lag, pair.consul, len(pair.runs))
     state = pair.refresh()
     assert ("", True, 1) == (state.lag, state.is_armed, len(pair.runs))
@@ -171,7 +171,7 @@ def test_what_changed_after_the_last_backup_is_taken_over(pair):
         assert 3 == len(machines.listing(session))
 
 
-def test_a_takeover_that_was_dropped_takes_no_key_from_the_next(pair):
+def test_an_abandoned_takeover_does_not_make_the_next_one_lose_a_new_key(pair):
     pair.refresh()
     pair.taken_over()
     Keyring(pair.settings).create("new", KeyRole.VIEWER, by="owner")
@@ -195,13 +195,15 @@ def test_a_standby_that_was_off_gets_revocations_from_the_backup(pair):
     assert [] == names_of_keys(pair.taken_over())
 
 
-def test_a_connection_that_ends_does_not_cost_the_licence(pair):
+def test_a_dropped_connection_does_not_withdraw_the_licence(pair):
     pair.refresh()
     pair.feed._link._ssh.kill()
     assert pair.poll().is_armed
 
 
-def test_after_an_update_it_keeps_the_old_copy_until_it_has_the_new_code(pair, monkeypatch):
+def test_after_an_update_the_standby_keeps_the_old_copy_until_it_has_the_new_code(
+    pair, monkeypatch
+):
     pair.refresh()
     monkeypatch.setattr(control_node, "stamp", lambda: "newer")
     Keyring(pair.settings).revoke("lost")
@@ -217,7 +219,7 @@ def test_an_earlier_muster_cannot_overwrite_the_copy(pair):
     assert "the standby of a later Muster, on later" in pair.poll().detail
 
 
-def test_a_file_that_cannot_be_read_costs_the_licence(pair, monkeypatch):
+def test_an_unreadable_file_withdraws_the_licence(pair, monkeypatch):
     def refuse(*_):
         raise PermissionError(13, "Permission denied", "secrets.yaml")
 
@@ -262,7 +264,7 @@ def tree_of(folder):
     }
 
 
-def test_any_sequence_of_folders_arrives_as_it_is(pair):
+def test_the_copy_matches_the_source_after_random_changes(pair):
     chance, source = random.Random(1), pair.folder / "source"
     (source / "sub").mkdir(parents=True)
     names = ["a", "sub/b", "grüße\n", os.fsdecode(b"\xff"), "sub/ c"]
@@ -284,7 +286,7 @@ def test_any_sequence_of_folders_arrives_as_it_is(pair):
             assert tree_of(source) == tree_of(pair.folder / str(number))
 
 
-def test_a_file_that_changes_on_its_way_leaves_the_former_copy(pair):
+def test_a_file_that_changes_during_the_transfer_leaves_the_old_copy_intact(pair):
     (file := pair.folder / "file").write_text("first")
     with closing(
         standby_link.Link(pair.settings, pair.fleet[0], pair.command(0, 0, "rest"))
@@ -315,7 +317,7 @@ def test_a_file_that_changes_on_its_way_leaves_the_former_copy(pair):
         ("databases/registry.dump", False),
     ],
 )
-def test_which_files_follow_each_change(name, is_recent):
+def test_which_files_are_sent_on_every_change(name, is_recent):
     assert is_recent == standby_copy.is_recent(Path(name))
 
 
@@ -366,7 +368,7 @@ def test_five_minutes_count_from_the_standbys_own_boot(watching):
     assert ["adopt", "commit"] == watching.after(40)
 
 
-def test_a_control_node_that_returns_during_the_restore_stays(watching):
+def test_the_takeover_is_abandoned_if_the_control_node_returns_during_the_restore(watching):
     watching.during_adopt = lambda: setattr(watching, "is_up", True)
     assert ["adopt"] == watching.after(500)
     assert ("following", False) == (status.read().verdict, status.read().is_taking_over)
@@ -387,7 +389,7 @@ def test_a_standby_of_an_earlier_muster_never_acts(watching):
     assert ([], []) == (watching.after(1000, is_asked=True), watching.receiver.messages)
 
 
-def test_without_a_majority_it_notifies_once_and_waits_to_be_asked(watching):
+def test_without_a_quorum_the_standby_notifies_once_and_waits_for_a_request(watching):
     watching.licence = "no_majority"
     assert [] == watching.after(2000)
     assert 1 == len(watching.receiver.messages)
@@ -408,7 +410,7 @@ def test_a_failed_takeover_is_reported_once_and_tried_again(watching):
     assert ("The disk is full.", 1) == (status.read().error, len(watching.receiver.messages))
 
 
-def test_a_muster_that_has_long_stopped_calling_is_not_replaced_unasked(watching):
+def test_takeover_is_manual_if_heartbeats_stopped_long_before_the_outage(watching):
     watching.is_up = True  # as after a rollback to a version that knows no standby
     watching.after(700)
     watching.is_up = False
@@ -425,7 +427,7 @@ def test_planned_downtime_reaches_the_standby(pair, watching):
 
 
 @pytest.mark.parametrize("was_replaced", [False, True])
-def test_a_control_node_that_is_alone_is_silent_until_it_knows_more(
+def test_a_cut_off_control_node_stays_muted_until_it_is_back_and_not_replaced(
     pair, monkeypatch, was_replaced
 ):
     pair.refresh()

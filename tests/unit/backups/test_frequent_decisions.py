@@ -52,7 +52,7 @@ def test_five_rounds_lie_between_two_hourly_backups(settings: Settings) -> None:
     assert {None, *(HOURLY + n * MINUTE for n in range(10, 60, 10))} == rounds
 
 
-def test_they_are_the_default_unless_the_owner_has_chosen_fewer_backups(settings) -> None:
+def test_frequent_backups_are_on_unless_disabled_or_the_interval_is_longer(settings) -> None:
     choices = ({}, {"backup_frequent": False}, {"backup_interval_hours": 2})
     found = [frequent.is_enabled(settings.model_copy(update=each)) for each in choices]
     assert [True, False, False] == found
@@ -87,12 +87,14 @@ def machine(name: str, **health: object) -> Machine:
         ("b", "a", None),
     ],
 )
-def test_a_backup_uses_only_awake_machines_and_survives_its_own(holder, down, expected, state):
+def test_a_route_uses_only_awake_machines_and_survives_the_volumes_machine(
+    holder, down, expected, state
+):
     fleet = {name: machine(name, **(state if name in down else {})) for name in "abc"}
     assert expected == frequent.route(IN_BOTH, fleet[holder], [ON_A, ON_B], [*fleet.values()])
 
 
-def test_a_repository_without_the_volume_is_not_filled_in_between() -> None:
+def test_a_frequent_backup_skips_a_repository_that_lacks_the_volume() -> None:
     a, c = machine("a"), machine("c")
     last = Latest(saved_at=HOURLY, saved_in=ON_A.name)
     assert frequent.route(last, c, [ON_A, ON_B], [machine("a", status="off"), c]) is None

@@ -44,7 +44,9 @@ def house(settings, make_registry):
 
 
 @pytest.mark.parametrize("lag", ["unreachable", "other_version", "incomplete"])
-def test_a_lag_counts_after_five_minutes_but_not_just_after_a_start(settings, house, lag) -> None:
+def test_a_lag_is_reported_after_five_minutes_but_not_just_after_a_start(
+    settings, house, lag
+) -> None:
     stand_by(settings, house.attic, lag=lag, since=house.now - 4 * MINUTE)
     assert "standby_stale:attic" not in house.items()
     stand_by(settings, house.attic, lag=lag, since=house.now - 6 * MINUTE, detail="No route.")
@@ -66,13 +68,13 @@ def test_a_copy_is_old_if_it_has_missed_backups_or_days(settings, house, copy, b
     assert is_old == ("standby_stale:attic" in house.items())
 
 
-def test_an_offline_standby_is_one_item_that_says_what_it_means(settings, house) -> None:
+def test_an_offline_standby_is_one_condition_that_names_the_consequence(settings, house) -> None:
     stand_by(settings, house.cellar, lag="unreachable", since=house.now - HOUR)
     (text,) = (each.text for each in house.items().values() if each.machine == "cellar")
     assert "offline, so no standby takes over if the control node dies" == text
 
 
-def test_a_planned_downtime_is_no_condition_but_is_told(settings, house) -> None:
+def test_planned_downtime_raises_no_condition_but_appears_in_the_report(settings, house) -> None:
     stand_by(settings, house.attic, lag="unreachable", since=house.now - HOUR)
     with house.registry.write() as session:
         health.plan_downtime(session, "attic", "off", by="anna", now=house.now)
@@ -86,7 +88,7 @@ def test_a_damaged_choice_hides_no_other_condition(settings, house) -> None:
     assert "offline:cellar" in house.items()
 
 
-def test_a_takeover_tells_what_was_lost_for_three_days_or_until_a_new_standby(settings, house):
+def test_a_takeover_and_its_losses_are_shown_for_three_days_or_until_a_new_standby(settings, house):
     volumes.set_given(settings, "cellar", {"wiki": volumes.Folder(path="/srv/wiki")})
     take_over_from(settings, "cellar", at := house.now - HOUR)
     item = house.items()["took_over:cellar"]

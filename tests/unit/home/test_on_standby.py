@@ -58,7 +58,9 @@ def watch(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Watch]:
         yield Watch(settings, requests)
 
 
-def test_the_plan_says_what_is_lost_and_nothing_is_asked_without_consent(watch, capsys) -> None:
+def test_the_plan_shows_the_losses_and_no_takeover_is_requested_without_consent(
+    watch, capsys
+) -> None:
     take_over(plan=True, as_json=True)
     assert LOST in json.loads(capsys.readouterr().out)["preview"]
     with pytest.raises(InvalidRequest, match="no terminal"):
@@ -66,7 +68,7 @@ def test_the_plan_says_what_is_lost_and_nothing_is_asked_without_consent(watch, 
     assert not watch.was_asked()
 
 
-def test_a_no_asks_for_nothing(watch, monkeypatch) -> None:
+def test_answering_no_requests_no_takeover(watch, monkeypatch) -> None:
     monkeypatch.setattr("sys.stdin.isatty", lambda: True)
     monkeypatch.setattr("sys.stdin.readline", lambda: "n\n")
     with pytest.raises(typer.Abort):
@@ -78,14 +80,16 @@ def test_a_no_asks_for_nothing(watch, monkeypatch) -> None:
     ("found", "reason"),
     [(ALIVE, "cellar still answers"), (replace(SILENT, rest_at=None), "no complete copy")],
 )
-def test_it_refuses_while_the_control_node_answers_or_without_a_copy(watch, found, reason) -> None:
+def test_take_over_refuses_while_the_control_node_answers_or_without_a_copy(
+    watch, found, reason
+) -> None:
     status.write(found)
     with pytest.raises(InvalidRequest, match=reason):
         take_over(yes=True)
     assert not watch.was_asked()
 
 
-def test_it_follows_until_muster_answers_despite_an_earlier_failure(watch, monkeypatch, capsys):
+def test_take_over_waits_for_muster_despite_an_earlier_failure(watch, monkeypatch, capsys):
     status.write(replace(SILENT, error="The disk was full.", attempts=1))
     answers = iter([False, True])
     monkeypatch.setattr(standby_takeover, "answers", lambda *_: next(answers))
@@ -102,7 +106,9 @@ def test_it_follows_until_muster_answers_despite_an_earlier_failure(watch, monke
     ("then", "reason"),
     [(replace(SILENT, error="No room.", attempts=1), "failed: No room"), (ALIVE, "still answers")],
 )
-def test_it_ends_when_the_attempt_fails_or_the_control_node_returns(watch, then, reason) -> None:
+def test_take_over_fails_if_the_attempt_fails_or_the_control_node_returns(
+    watch, then, reason
+) -> None:
     with ThreadPoolExecutor(1) as pool:
         command = pool.submit(take_over, yes=True)
         watch.wait_for_request()

@@ -26,13 +26,13 @@ DEAD = Look(silence=PATIENCE, patience=PATIENCE, licence="granted")
         ({"has_router": False}, "by_hand"),
     ],
 )
-def test_it_takes_over_only_when_nothing_speaks_against_it(change, expected):
+def test_the_standby_takes_over_only_when_every_condition_holds(change, expected):
     assert expected == verdict(replace(DEAD, **change))
 
 
 @dataclass
 class House:
-    """Three servers. Those `on_island` hang on a switch that has lost its way to the router."""
+    """Three servers. Those `on_island` are on a switch that is disconnected from the router."""
 
     now: int = 0
     on: set = field(default_factory=lambda: set(PCS))
@@ -137,12 +137,12 @@ def test_no_outage_ends_with_two_active_musters_or_a_revoked_key():
 
 
 @pytest.mark.parametrize(("away", "is_taken_over"), [(PATIENCE - STEP, False), (PATIENCE, True)])
-def test_a_reboot_is_over_before_the_standby_acts(away, is_taken_over):
+def test_the_standby_waits_longer_than_a_reboot_takes(away, is_taken_over):
     house = House(on={STANDBY, THIRD}, now=away)
     assert is_taken_over == (house.run_standby() == "take_over")
 
 
-def test_a_control_node_that_alone_comes_back_after_a_power_cut_goes_on():
+def test_a_control_node_that_boots_alone_after_a_power_cut_stays_active():
     house = House(on=set(), now=10_000)
     house.boot(CONTROL)
     house.run_control_node()

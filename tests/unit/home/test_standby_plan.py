@@ -89,7 +89,7 @@ def test_a_dormant_or_former_control_node_is_accepted(node, facts, marker) -> No
     check_standby(node, ATTIC)
 
 
-def test_root_applications_stop_the_choice_but_no_refresh(node, facts) -> None:
+def test_root_applications_block_choosing_a_standby_but_not_refreshing_it(node, facts) -> None:
     deploy(node, ROOT.model_copy(update={"on_control_node": True}), "attic")
     check_standby(node, ATTIC)
     deploy(node, ROOT, "attic")
@@ -105,7 +105,7 @@ def test_a_root_application_is_approved_for_the_standby_only_by_name(node) -> No
     assert [True, False, False] == [_is_for_control_node(Cluster(node, FLEET), x) for x in wishes]
 
 
-def test_the_plan_names_only_what_cannot_follow_here(node, monkeypatch) -> None:
+def test_the_plan_lists_only_what_this_standby_cannot_take_over(node, monkeypatch) -> None:
     said = plan(node)
     assert "attic then holds every key" in said
     assert "does not take over by itself" in said
@@ -126,20 +126,20 @@ def test_the_plan_names_only_what_cannot_follow_here(node, monkeypatch) -> None:
     assert [] == [each for each in expected if each not in said]
 
 
-def test_three_servers_make_it_automatic(node) -> None:
+def test_three_servers_make_the_takeover_automatic(node) -> None:
     fleet = [each.model_copy(update={"labels": {"cluster": "server"}}) for each in FLEET]
     patient = node.model_copy(update={"takeover_after": 600})
     assert "silent for 10 minutes, attic takes over by itself" in plan(patient, fleet)
     assert "does not take over by itself" in plan(patient, fleet[:2])
 
 
-def test_only_a_standby_can_be_removed(node) -> None:
+def test_removal_is_needed_only_if_there_is_a_standby(node) -> None:
     assert not examine(node, FLEET, remove_standby, {}).is_needed
     standby.choose(node, ATTIC)
     assert "all keys on attic are deleted" in examine(node, FLEET, remove_standby, {}).preview()
 
 
-def test_its_keys_are_deleted_before_it_retires_or_the_plan_says_that_they_stay(node) -> None:
+def test_retiring_a_standby_requires_removing_its_keys_or_warns_that_they_stay(node) -> None:
     standby.choose(node, ATTIC)
     with pytest.raises(InvalidRequest, match="standby --remove"):
         retirement_preview(node, ATTIC, drains=True)
@@ -151,12 +151,12 @@ def test_its_keys_are_deleted_before_it_retires_or_the_plan_says_that_they_stay(
 @pytest.mark.parametrize(
     ("name", "outage", "count"), [("attic", "off", 1), ("attic", "reboot", 0), ("shed", "off", 0)]
 )
-def test_switching_it_off_says_that_nothing_takes_over(node, name, outage, count) -> None:
+def test_switching_the_standby_off_warns_that_nothing_takes_over(node, name, outage, count) -> None:
     standby.choose(node, ATTIC)
     assert count == len([*standby_notes(node, FLEET, {name: Disturbance(outage=outage)})])
 
 
-def test_it_is_never_idle(node, monkeypatch) -> None:
+def test_the_standby_never_counts_as_idle(node, monkeypatch) -> None:
     module = "flows.steps.operations.power_off"
     monkeypatch.setattr(f"{module}.may_sleep", lambda _: True)
     monkeypatch.setattr(f"{module}.ask_nomad", lambda *_: [])

@@ -31,7 +31,9 @@ def cache_in(
     return VectorCache(embedder, folder, texts, batch=2)
 
 
-def test_a_restart_continues_the_work(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_embedding_resumes_where_it_was_interrupted(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setattr(vector_cache, "_SAVE_SECONDS", 0)
     with pytest.raises(NoEmbedder):
         asyncio.run(cache_in(tmp_path, [], fails_at="eeeee").whole())
@@ -39,7 +41,7 @@ def test_a_restart_continues_the_work(tmp_path: Path, monkeypatch: pytest.Monkey
     assert (["eeeee"], [1, 2, 3, 4, 5]) == (asked, vectors.ravel().tolist())
 
 
-def test_two_users_share_their_work_and_drop_old_texts(tmp_path: Path) -> None:
+def test_two_caches_on_one_folder_share_vectors_and_drop_old_texts(tmp_path: Path) -> None:
     asyncio.run(cache_in(tmp_path, [], ["old"]).whole())
     asked = list[str]()
     first, second = cache_in(tmp_path, asked), cache_in(tmp_path, asked)

@@ -76,7 +76,9 @@ def page(node: ApplicationSite, browser: Browser) -> Iterator[Page]:
     assert [] == errors
 
 
-def test_one_approval_chooses_it_and_one_removes_it(node: ApplicationSite, page: Page) -> None:
+def test_choosing_and_removing_a_standby_each_take_one_approval(
+    node: ApplicationSite, page: Page
+) -> None:
     press(step(page, STEP), "Choose a standby")
     dialog = page.get_by_role("dialog")
     assert "nas" not in dialog.locator("option").all_inner_texts()
@@ -103,7 +105,9 @@ def test_one_approval_chooses_it_and_one_removes_it(node: ApplicationSite, page:
     assert ("remove-standby", {}) == started(node)
 
 
-def test_after_a_takeover_the_old_pc_is_offered(node: ApplicationSite, page: Page) -> None:
+def test_after_a_takeover_the_old_pc_is_offered_as_the_standby(
+    node: ApplicationSite, page: Page
+) -> None:
     take_over_from(node.settings, "lab-2", datetime.now(UTC))
     page.reload()
     item = page.locator("main li").filter(has_text="The control node lab-2 stopped answering")
@@ -131,7 +135,9 @@ def test_after_a_takeover_the_old_pc_is_offered(node: ApplicationSite, page: Pag
         ),
     ],
 )
-def test_the_chat_needs_no_model(node: ApplicationSite, sentences, answers) -> None:
+def test_the_chat_explains_and_chooses_a_standby_without_a_model(
+    node: ApplicationSite, sentences, answers
+) -> None:
     def say(text: str) -> str:
         return call(node, "POST", "chat", text=text)["text"]
 

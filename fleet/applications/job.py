@@ -23,12 +23,16 @@ _SECOND = 10**9
 _RESERVED_PORTS = 100
 
 
-def job_of(application: Application, revision: int) -> JobFile:
-    """A new `revision` restarts the containers."""
+def job_of(application: Application, revision: int, running: Any = None) -> JobFile:
+    """A new `revision` restarts the containers. `running` is the job that Nomad has, if any."""
     name = application.name
     ports = sorted({each.published for each in application.ports} - {0})[:_RESERVED_PORTS]
     check = {"Name": CONTAINERS_CHECK, "Type": "http", "Path": "/", "PortLabel": HEALTH_PORT}
     run = _task("muster", "run", name, application.memory_mb + RUNNER_MB)
+    run["Env"] = {"MUSTER_REVISION": str(revision)}
+    # The runner writes its log itself. That change alone must not restart an earlier release's job.
+    if not (running and _has_log_collector(running, revision)):
+        run["LogConfig"]["Disabled"], run["Env"]["MUSTER_WRITES_LOG"] = True, "yes"
     # The task's service has its machine's present address. The group's would have 127.0.0.1.
     timing = {"Interval": _SECOND, "Timeout": 10 * _SECOND}
     run["Services"] = [{"Name": name, "Checks": [check | timing]}]
@@ -51,7 +55,7 @@ def job_of(application: Application, revision: int) -> JobFile:
         "RestartPolicy": {"Attempts": 0, "Mode": "fail"},
         "ReschedulePolicy": {"Delay": 5 * _SECOND, "MaxDelay": 300 * _SECOND},
         "Tasks": [
-            run | {"Env": {"MUSTER_REVISION": str(revision)}, "KillTimeout": 30 * _SECOND},
+            run | {"KillTimeout": 30 * _SECOND},
             # It keeps trying while Docker is down, because containers outlive their engine.
             clean | {"Lifecycle": {"Hook": "poststop"}, "RestartPolicy": {"Attempts": 100}},
         ],
@@ -66,6 +70,15 @@ def job_of(application: Application, revision: int) -> JobFile:
         "TaskGroups": [group],
     }
     return JobFile(text=json.dumps({"Job": job}, indent=2), application=application)
+
+
+def _has_log_collector(job: Any, revision: int) -> bool:
+    return any(
+        (task.get("Env") or {}).get("MUSTER_REVISION") == str(revision)
+        and not task["LogConfig"].get("Disabled")
+        for group in job["TaskGroups"]
+        for task in group["Tasks"]
+    )
 
 
 def _task(task: str, action: str, name: str, memory_mb: int) -> dict[str, Any]:

@@ -17,6 +17,7 @@ from catalogue.machines.previews.stored_data import refuse_mounts_in
 from catalogue.operation import Cluster, refusal
 from catalogue.restores import shown_time
 from clients.cluster import connection, new_volumes, runner_updates
+from clients.cluster.nomad_jobs import Jobs
 from clients.errors import NotFound
 from clients.ssh.compose import RECORD, Runner
 from clients.ssh.shell import Shell
@@ -288,10 +289,17 @@ class Lifecycle:
         return False
 
     def _start(self, version: Version, *, detach: bool = False) -> None:
-        way, job = self._record().way_back, job_of(version.application, version.revision)
+        way = self._record().way_back
         self._keep(Record(present=version, way_back=way))
         self.make_room()
-        start = partial(deploy, file=job, redact=redactor(self.run), log=self.log, detach=detach)
+
+        def start(jobs: Jobs) -> object:
+            running = None
+            with suppress(NotFound):
+                running = jobs.observe(self.name).spec
+            job = job_of(version.application, version.revision, running)
+            return deploy(jobs, job, redactor(self.run), self.log, detach=detach)
+
         try:
             waiting_step("deploy and wait until healthy", lambda: on_jobs(self.run, start))
         except DeploymentFailed as error:

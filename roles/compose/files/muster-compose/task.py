@@ -14,12 +14,17 @@ from threading import Thread
 from typing import Any
 
 import front
+import own_log
 from engine import Failed
 from project import Project
 from watch import Watch
 
+_TASK = "muster"  # as in fleet/applications/job.py
+
 
 def run(name: str) -> None:
+    shared = Path(os.environ["NOMAD_ALLOC_DIR"])
+    own_log.keep(shared / "logs", _TASK)
     for number in (signal.SIGINT, signal.SIGTERM):
         signal.signal(number, lambda *_: sys.exit())
     volumes = _nomad_settings()["client"]["host_volume"]
@@ -27,7 +32,6 @@ def run(name: str) -> None:
     _lock(name, fcntl.LOCK_EX)
     # A backup finds the containers of an allocation by this file.
     allocation, project = front.RUN / f"{name}.allocation", Project(name)
-    shared = Path(os.environ["NOMAD_ALLOC_DIR"])
     watch = Watch(project, folder, shared, has_booted=not allocation.exists())
     if watch.release["is_root"] and "muster-settings" in volumes:
         raise Failed(f"{name} has root's privileges, so it must not run on the control node")
@@ -36,6 +40,7 @@ def run(name: str) -> None:
     try:
         while True:
             watch.look(_nomad_settings()["bind_addr"])  # it follows a new address
+            own_log.keep(shared / "logs", _TASK)
             time.sleep(watch.interval)
     finally:
         for number in (signal.SIGINT, signal.SIGTERM):

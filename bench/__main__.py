@@ -38,6 +38,8 @@ BENCHMARKS: dict[str, Callable[[], Iterable[Figure]]] = {
     "features": _module("features.timing"),
     "waits": _module("waits"),
     "volume-backup": _module("volume_backup"),
+    "frequent-backups": _module("frequent_backups"),
+    "large-volume": _module("large_volume"),
     "compose": _module("compose"),
     "playbook": _playbook,
     "operation": _module("operation"),
@@ -59,7 +61,7 @@ BENCHMARKS: dict[str, Callable[[], Iterable[Figure]]] = {
     "clone": _module("fresh_clone"),
 }
 GROUPS = {
-    "speed": ("features", "waits", "clone", "compose", "idle", "idle-fleet"),
+    "speed": ("features", "waits", "clone", "large-volume", "compose", "idle", "idle-fleet"),
     "voice": tuple(VOICE),
 }
 

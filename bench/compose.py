@@ -10,13 +10,19 @@ import os
 import time
 from pathlib import Path
 
+import psutil
+
 from bench.figures import Figure
+from bench.usage import Tree, total
+from fleet.applications.job import RUNNER
+from lab.machine import list_machines
 from tests.support.compose_lab import READER, ComposeLab, compose_lab
 from tests.support.page_stand import attached_stand, started_stand
 
 RUNS = 3
 _COMPOSE = "docker compose --project-name peer --file /run/peer.yaml"
 _RESIDENT = "services: {idle: {image: busybox, command: sleep 1d}}"
+_PARTS = {"executor": "nomad executor", "log collector": "nomad logmon", "runner": "-compose run"}
 _SHAPE = "tc qdisc replace dev eth0 root tbf rate 50mbit burst 256kb latency 100ms"
 
 
@@ -25,7 +31,21 @@ def measure() -> list[Figure]:
     with attached_stand(Path(running)) if running else started_stand() as stand:
         lab = compose_lab(stand)
         lab.deploy("resident", _RESIDENT)  # installs Docker, and lets Nomad run applications
-        return compare(lab)
+        return [*compare(lab), own_memory(lab)]
+
+
+def own_memory(lab: ComposeLab) -> Figure:
+    """What each running application costs beside its containers and Docker."""
+
+    def part(process: psutil.Process) -> str:
+        command = " ".join(process.cmdline())
+        return next((name for name, words in _PARTS.items() if words in command), "")
+
+    (leader,) = (x.leader_pid for x in list_machines(lab.stand.settings) if x.name == lab.client)
+    count = len(lab.shell(f"pgrep --full '^{RUNNER[0]} .* run '").split())
+    used = Tree([leader or 0], part).mebibytes("Pss_Anon")
+    shares = {name: used.get(name, 0) / count for name in _PARTS}
+    return total("an application's own memory, not backed by files", [shares], "MiB", "≤ 45 MiB")
 
 
 def compare(lab: ComposeLab) -> list[Figure]:

@@ -12,9 +12,9 @@ CONTEXT = {"allow_extra_args": True, "ignore_unknown_options": True}
 
 def bench(context: typer.Context) -> None:
     """Run all benchmarks, or the named ones: features, playbook, operation, operation-one,
-    volume-backup, compose, memory, idle, idle-fleet, clone, page, turns, intents, understanding,
-    routing, recall, relevance, first-token, calls, room, voice (or its parts: voice-latency,
-    voice-accuracy, voice-accuracy-small, voice-safety).
+    volume-backup, frequent-backups, large-volume, compose, memory, idle, idle-fleet, clone, page,
+    turns, intents, understanding, routing, recall, relevance, first-token, calls, room, voice (or
+    its parts: voice-latency, voice-accuracy, voice-accuracy-small, voice-safety).
 
     `speed` is all that an owner waits for, and includes `features`: each one at each entrance, at
     two sizes. `--against COMMIT` adds that commit's features as "before".

@@ -14,6 +14,7 @@ from bench.plane import free_port, running_up
 from standalone.base.product import PRODUCT
 
 TIMEOUT_SECONDS = 1800
+RELEASE = "d33fccc1"
 
 
 @dataclass(frozen=True)
@@ -64,8 +65,16 @@ def first_start(clone: Clone) -> float:
     return clone.run("up", "--lab", "1", "--check")
 
 
-def measure() -> list[Figure]:
-    with cloned("HEAD") as clone:
-        seconds = first_start(clone)
-    note = "new .venv, new machine image; the host's Debian packages were there"
-    return [Figure("fresh clone → ready, then stopped", (seconds,), "s", "≤ 300 s", 0, note)]
+def measure(release: str = RELEASE) -> list[Figure]:
+    """The last commit against an earlier one, one after the other. It needs an idle host.
+
+    Each has a new .venv and a new machine image. The host's Debian packages are there.
+    """
+    seconds = []
+    for commit in (release, "HEAD"):
+        with cloned(commit) as clone:
+            seconds.append(first_start(clone))
+            print(clone.output.read_text(errors="replace"), flush=True)
+    before, now = seconds
+    note = f"{now:.1f} s; {release}: {before:.1f} s"
+    return [Figure("fresh clone → ready, then stopped", (now / before,), "×", "≤ 0.6 ×", 2, note)]

@@ -14,7 +14,7 @@ from runtime.claim import run_dir
 from runtime.terminal.progress import Reporter, Step
 from runtime.up import supervisor
 from runtime.up.background import BackgroundCommand
-from runtime.up.deployed import is_deployed, note_deployed
+from runtime.up.deployed import is_deployed, note_deployed, was_ever_deployed
 from runtime.up.environment import environment
 from runtime.up.preflight import serves_local_expert
 from runtime.up.supervisor import Program, Supervisor
@@ -91,15 +91,24 @@ def wait_until_healthy(
         wait_for(lambda: answers(url + path, _ANSWER_SECONDS), running, name, settings, step)
 
 
-def deploy(settings: Settings, step: Step | None = None) -> None:
+def start_first_deployment(settings: Settings) -> BackgroundCommand | None:
+    """In a new home, load the flows while Prefect's server starts. Pass the result to `deploy`."""
+    return None if was_ever_deployed(settings) else _start_deploying(settings, "--wait")
+
+
+def _start_deploying(settings: Settings, *options: str) -> BackgroundCommand:
+    command = [sys.executable, "-m", "flows.runtime.register", *options]
+    return BackgroundCommand(settings, command, name="deploy")
+
+
+def deploy(
+    settings: Settings, step: Step | None = None, started: BackgroundCommand | None = None
+) -> None:
     """Create or update work pool, deployments and automation if needed. Raises SetupFailed."""
-    if is_deployed(settings):
+    if not started and is_deployed(settings):
         return
-    command = [sys.executable, "-m", "flows.runtime.register"]
     try:
-        BackgroundCommand(settings, command, name="deploy").wait(
-            step, timeout=settings.start_timeout
-        )
+        (started or _start_deploying(settings)).wait(step, timeout=settings.start_timeout)
     except SetupFailed as error:
         raise SetupFailed(
             f"The flows could not be deployed. {error.detail}", remedy=error.remedy

@@ -35,6 +35,10 @@ def is_deployed(settings: Settings) -> bool:
     return noted == fingerprint(settings)
 
 
+def was_ever_deployed(settings: Settings) -> bool:
+    return _note(settings).exists()
+
+
 def note_deployed(settings: Settings) -> None:
     """Record the current fingerprint after deploying the flows to Prefect."""
     found = fingerprint(settings)

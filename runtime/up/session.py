@@ -129,10 +129,12 @@ class Session:
         return laboratory.wait_until_ready(running) if laboratory else []
 
     def _start_flows_and_agent(self, running: Supervisor) -> None:
-        for name in ("prefect", "api"):
-            control_plane.wait_until_healthy(self.settings, running, self.reporter, name)
+        control_plane.wait_until_healthy(self.settings, running, self.reporter, "api")
+        # Not earlier: until the API runs, both processes would compile the same modules.
+        deployment = control_plane.start_first_deployment(self.settings)
+        control_plane.wait_until_healthy(self.settings, running, self.reporter, "prefect")
         with self.reporter.step("flows deployed") as step:
-            control_plane.deploy(self.settings, step)
+            control_plane.deploy(self.settings, step, deployment)
         running.start("worker")
         if (agent := running.states().get("agent")) and agent.state == "STOPPED":
             running.start("agent")

@@ -68,7 +68,7 @@ class Row:
 
 @dataclass(frozen=True)
 class Result:
-    """`has_changed`: something was stored, or for Home Assistant, an intent would store it."""
+    """One sentence's outcome. `has_changed`: something was stored, or Home Assistant would have."""
 
     row: Row
     is_right: bool
@@ -103,7 +103,7 @@ async def _turn(stage: Stage, row: Row, conversation: str) -> Result:
 
 
 async def _emptied(services: Services) -> bool:
-    """Delete what a sentence has stored; whether there was anything."""
+    """Delete what a sentence has stored; return whether there was anything."""
     reminders = await services.reminders.listing(OPERATORS)
     items = [item for each in (await services.lists.all()).values() for item in each]
     for reminder in reminders:

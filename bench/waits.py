@@ -42,7 +42,7 @@ def measure() -> list[Figure]:
 
 @contextmanager
 def new_home() -> Iterator[Settings]:
-    """An API and an agent in a new home with the usual cache, once they have come to rest."""
+    """Start an API and an agent in a new home with the usual cache, and wait until they idle."""
     embedding_cache()
     with tempfile.TemporaryDirectory(prefix="muster-bench-") as home:
         changes = {"agent": True, "agent_port": free_port(), "local_expert": False}

@@ -236,7 +236,10 @@ class Operation:
 
     @property
     def has_plan_run(self) -> bool:
-        """Whether its flow's check run gives a plan, and a digest that binds the real run to it."""
+        """Whether the flow can run in check mode, which yields a plan and its digest.
+
+        The real run is then bound to that digest.
+        """
         return {"check", "digest"} <= set(self.flow or ())
 
     @property
@@ -310,7 +313,7 @@ def operation(
 
 
 def finish[T](steps: Generator[Change, T, MachineResult], actor: T) -> MachineResult:
-    """Let an operation act that has yielded its change."""
+    """Resume an operation that has yielded its change, so that it acts."""
     try:
         steps.send(actor)
     except StopIteration as end:

@@ -15,7 +15,7 @@ RENEWED = ("basis", "keeps_nomad")
 def arguments_again(
     settings: Settings, operation: Operation, parameters: Mapping[str, Any]
 ) -> dict[str, Any]:
-    """The arguments that ask for what a run was to do. An approved job file becomes a draft."""
+    """The arguments for requesting a run's change again. An approved job file becomes a draft."""
     given = arguments_of(operation, parameters)
     if operation.flow is None:
         return given

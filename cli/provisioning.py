@@ -15,7 +15,7 @@ _UNPROVISIONED = {MachineState.CALLED_HOME, MachineState.FAILED}
 
 
 def find(registry: Registry, wanted: str) -> Provisioning | None:
-    """The provisioning whose id begins so, or the newest of a machine that still needs one."""
+    """Find a provisioning by its id's prefix, or the newest one of an unprovisioned machine."""
     key = wanted.strip().lower()
     with registry.read() as session:
         found = provisionings.beginning_with(session, key) if len(key) >= _SHORTEST_ID else []
@@ -30,13 +30,13 @@ def find(registry: Registry, wanted: str) -> Provisioning | None:
 
 
 def has_run(prefect: Prefect, provisioning: Provisioning) -> bool:
-    """False if it was never submitted, or if Prefect has lost its run."""
+    """Whether Prefect has the provisioning's run: not if it was never submitted, or was lost."""
     run_id = provisioning.flow_run_id
     return run_id is not None and run_id in prefect.runs([run_id])
 
 
 def follow(registry: Registry, prefect: Prefect, provisioning: Provisioning) -> Provisioning:
-    """Print its log to standard error until it and its run have ended."""
+    """Print a provisioning's log to standard error until it and its run have ended."""
     current = provisioning
 
     def has_ended() -> bool:
@@ -51,7 +51,7 @@ def follow(registry: Registry, prefect: Prefect, provisioning: Provisioning) -> 
 
 
 def _has_ended(prefect: Prefect, provisioning: Provisioning) -> bool:
-    """Both must have ended, since the registry's state lags after a retry."""
+    """Whether both the provisioning and its run have ended. The registry lags after a retry."""
     if provisioning.state in ACTIVE_PROVISIONING_STATES:
         return False
     if provisioning.flow_run_id is None:

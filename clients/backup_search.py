@@ -41,7 +41,10 @@ class _Finder(VolumeRestic):
 
 
 def release_in(repository: VolumeBackups, backup: VolumeBackup) -> str:
-    """Empty if it cannot be read; the restore itself reports damage."""
+    """The text of the release file in a backup; empty if it cannot be read.
+
+    The restore itself reports any damage.
+    """
     try:
         return repository.own(backup.volume).read_file(backup.id, f"{backup.root}/{RELEASE}")
     except BackupFailed:
@@ -49,7 +52,7 @@ def release_in(repository: VolumeBackups, backup: VolumeBackup) -> str:
 
 
 def elsewhere(settings: Settings, name: str) -> dict[str, str]:
-    """The folders that an application shares and another backs up, each with that one's name."""
+    """Map each shared folder that another application backs up to that application's name."""
     shared = sharing.shared_by(folder_users.read(settings), name)
     return {each.path: each.keeper for each in shared if each.keeper not in {"", name}}
 
@@ -105,7 +108,7 @@ class BackupSearch:
         return sorted(found, key=lambda each: each.shown)
 
     def at_path(self, typed: str) -> list[BackupEntry]:
-        """What the first backup that has this path has there."""
+        """The entry at a path, from the first backup that has the path."""
         if found := self._at(self._backups[0], typed):
             return found
         with ThreadPoolExecutor(_AT_ONCE) as pool:

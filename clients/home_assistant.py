@@ -117,7 +117,10 @@ class HomeAssistant:
         await self._ask("conversation/prepare", language=language, agent_id=_AGENT)
 
     async def recognise(self, text: str, language: str, device: str | None) -> Recognition:
-        """Changes nothing. `process` acts on a match alike, but may guess at any other sentence."""
+        """Find out what a sentence would do, without doing it.
+
+        `process` acts the same way on a match, but may guess at any other sentence.
+        """
         command = "conversation/agent/homeassistant/debug"
         answer = await self._ask(command, sentences=[text], language=language, device_id=device)
         found = answer["results"][0] or {}
@@ -149,7 +152,10 @@ class HomeAssistant:
 
 @asynccontextmanager
 async def session(url: str, token: str) -> AsyncIterator[HomeAssistant]:
-    """Raises ServiceUnreachable, also from within, and NotAllowed for a wrong token."""
+    """Open an authenticated session.
+
+    Raises ServiceUnreachable, also from inside the block, and NotAllowed for a wrong token.
+    """
     address = f"{re.sub('^http', 'ws', url)}/api/websocket"
     options: dict[str, Any] = {"proxy": None, "logger": _NO_LOG, "max_size": _LARGEST_MESSAGE}
     try:

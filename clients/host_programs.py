@@ -22,7 +22,10 @@ _KEYRING = Path("/usr/share/keyrings/debian-archive-keyring.gpg")
 
 @dataclass(frozen=True)
 class Program:
-    """`packages` are Debian's. If it `can_download`, its client does so at its first use."""
+    """A program that operations need. `packages` are its Debian packages.
+
+    If `can_download` returns true, the program's client downloads it on first use.
+    """
 
     packages: tuple[str, ...]
     is_present: Callable[[Settings], bool]

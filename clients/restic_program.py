@@ -29,7 +29,7 @@ def ensure_restic(settings: Settings) -> Path:
 
 
 def pinned_restic(settings: Settings) -> Path:
-    """Downloads it once. Raises SetupFailed."""
+    """The path of the pinned restic, downloaded on first use. Raises SetupFailed."""
     if not can_download():
         raise SetupFailed("Backups need restic, which is missing.", remedy=f"Run {_INSTALL}")
     return from_conda_forge(settings, "restic", VERSION, _SHA256, f", or run {_INSTALL}")

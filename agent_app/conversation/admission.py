@@ -23,7 +23,8 @@ _SHORTEST_QUESTION = 3
 def is_talk(text: str, *, after: str, is_likely: bool) -> bool:
     """Whether a turn asks for knowledge or writing, is small talk, or continues such talk.
 
-    It comes `after` "talk", "" or an answer of Muster's own. `is_likely` is the classifier's view.
+    `after` is the kind of the previous answer: "talk", one of Muster's own, or "" for none.
+    `is_likely` says whether the classifier takes the turn for talk.
     """
     is_kept, is_errand, is_dated = _has("kept", text), _is_errand(text), _has("time", text)
     if _has("wish", text) or _has("foreign", text):
@@ -70,7 +71,10 @@ def _is_general(question: str, scope: Scope, after: str, *, is_kept: bool) -> bo
 
 
 def _is_small_talk(text: str, after: str, *, is_likely: bool) -> bool:
-    """After talk, an order may be about the model's text: "make it shorter"."""
+    """Whether a turn that asks no question is small talk.
+
+    After talk, an order can count too, since it may be about the model's text: "make it shorter".
+    """
     if after == "talk":
         return not (_has("errand", text) or (_has("order", text) and names_own_things(text)))
     if _is_errand(text) or subject_in(text):

@@ -54,7 +54,7 @@ async def asked_event(
 
 
 async def dates_of(sentence: Sentence, about: str) -> str:
-    """When the events are that `asked_event` has found, as untrusted Markdown."""
+    """The dates of the events that `asked_event` found, as untrusted Markdown."""
     diary = await _diary(sentence)
     events = await asyncio.to_thread(events_named, about, diary)
     answers = Answers(diary.now, diary.language)
@@ -98,7 +98,7 @@ async def read_only(sentence: Sentence, reading: Reading | None) -> Reading | No
 
 
 def _offer(text: str, language: str) -> Reading:
-    """A reminder for the event, which waits for a yes; without a clear time, how to ask for one."""
+    """Offer a reminder instead of adding the event; without a clear time, explain how to ask."""
     if not (found := parted(event_to_add(text, language) or "", language)):
         return Reading((), translate("calendar-no-adding", language))
     what, when = found
@@ -130,7 +130,10 @@ def _search_in(text: str, diary: Diary) -> dict[str, str] | None:
 
 
 def _may_be_about_an_event(sentence: Sentence) -> bool:
-    """An invitation called "backup" must not answer a question about the machines."""
+    """Whether a sentence is short and does not mention the fleet.
+
+    An invitation called "backup" must not answer a question about the machines.
+    """
     text = sentence.text
     if len(text) > _LONGEST or has(fold(text), "fleet"):
         return False

@@ -1,4 +1,4 @@
-"""Turns what a turn has done into its conversation's next thread. No other code changes one."""
+"""Computes a conversation's next thread from a turn's effects. No other code changes a thread."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
@@ -18,9 +18,9 @@ _KEPT = ("run", "approval", "change", "reminder", "which", "list", "changed")
 
 @dataclass
 class Made:
-    """A call, for the `text` that asked for it, which names the `machine`.
+    """A call that a turn made. `text` asked for it, and `machine` is the one that the text names.
 
-    It has the `data` of its result, unless it failed or was refused: then it can be corrected.
+    `data` is the call's result. A failed or refused call has none, and can still be corrected.
     """
 
     call: Match
@@ -35,9 +35,9 @@ class Made:
 class Effects:
     """What a turn has done so far.
 
-    `withdrawn` and `shown` are ids of approvals. It `is_vague` if its look may have covered more
-    machines than were meant. A follow-up cannot repeat a request from before a turn that
-    `changes_topic`, or that stays `unclear`.
+    `withdrawn` and `shown` are ids of approvals. `is_vague` means that a read-only call may have
+    covered more machines than were meant. A follow-up cannot repeat a request from before a turn
+    that `changes_topic`, or that stays `unclear`.
     """
 
     made: list[Made] = field(default_factory=list)
@@ -144,7 +144,7 @@ def _ended(thread: Thread, data: Mapping[str, Any]) -> Thread:
 
 
 def _without_facts(exchange: Exchange) -> Exchange:
-    """Threads are stored, so they must not keep the words of what was forgotten."""
+    """Blank the text of an exchange about facts, so that stored threads keep no forgotten words."""
     if any(step.tool not in OF_FACTS for step in exchange.steps):
         return exchange
     steps = [edited(step, text="…") for step in exchange.steps]
@@ -152,7 +152,10 @@ def _without_facts(exchange: Exchange) -> Exchange:
 
 
 def _on_its_topic(thread: Thread, effects: Effects) -> Thread:
-    """An exchange without steps ends a topic. The changes before it stay, to be undone."""
+    """Update the thread for a change of topic or an unclear turn.
+
+    An exchange without steps marks the end of a topic. Earlier changes stay, so they can be undone.
+    """
     if (effects.changes_topic or effects.unclear) and thread.last.steps:
         thread = _followed_by(thread, Exchange("", []))
     if effects.unclear:

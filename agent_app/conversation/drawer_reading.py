@@ -37,7 +37,7 @@ _MOST_CHOICES = 4
 
 @once
 async def read_drawer(sentence: Sentence) -> Candidate | None:
-    """Only for an operator, and never in a room."""
+    """Read a request about kept letters. Only for an operator, and never in a room."""
     if not (sentence.turn.caller.is_owner and sentence.is_short):
         return None
     if keeping := await asks_to_keep(sentence):
@@ -53,7 +53,10 @@ async def read_drawer(sentence: Sentence) -> Candidate | None:
 
 @once
 async def asks_to_keep(sentence: Sentence) -> Candidate | None:
-    """Each word must belong to the request: "keep the shopping list" is none."""
+    """Read a request to keep a letter.
+
+    Every word must belong to that request, so "keep the shopping list" does not match.
+    """
     if not (sentence.is_short and has("keeping", text := sentence.text)):
         return None
     workspace = Workspace(sentence.sources.gate.settings, sentence.turn.conversation)
@@ -80,7 +83,10 @@ async def asks_to_keep(sentence: Sentence) -> Candidate | None:
 
 
 async def _removal(sentence: Sentence) -> Candidate | None:
-    """Of a letter that is named, described or was just quoted. Its approval shows which."""
+    """Read a request to delete a letter that is named, described or was just quoted.
+
+    The approval shows which letter was chosen.
+    """
     text, drawer = sentence.text, sentence.sources.drawer
     if not (has("removing", text) and has("drawer", text)) or is_question(text):
         return None
@@ -123,7 +129,7 @@ async def _question(sentence: Sentence) -> Candidate | None:
 
 
 def _is_fragment(asked: Asked) -> bool:
-    """Whether it is typed like a search: "tv licence cost"."""
+    """Whether a question is typed like a search: "tv licence cost"."""
     words = asked.text.split()
     is_bare = {*searchable(asked.text).split()} <= {each.word for each in asked.terms}
     is_short = 1 < len(words) <= _LONGEST_FRAGMENT and all(map(str.isalpha, words))
@@ -131,7 +137,7 @@ def _is_fragment(asked: Asked) -> bool:
 
 
 async def _is_for_another(sentence: Sentence, *, is_named: bool) -> bool:
-    """Whether a template, the fleet, the house or the household's own tools have the question."""
+    """Whether the question belongs to a template, the fleet, the house or a household tool."""
     is_elsewhere = has("elsewhere", sentence.text) and not is_named
     if is_elsewhere or expression_in(sentence.text, sentence.language):
         return True
@@ -146,7 +152,7 @@ async def _is_for_another(sentence: Sentence, *, is_named: bool) -> bool:
 
 
 async def _is_stored(sentence: Sentence) -> bool:
-    """Whether a fact, a reminder or an event answers. The owner's own words come first."""
+    """Whether a stored fact, reminder or event answers the question. These outrank letters."""
     stored = await recollected(sentence)
     is_vague = stored and stored.move.text.startswith(sentence.turn.translate("memory-related"))
     return bool(stored and stored.meta.get("intent") == RECALLED and not is_vague)
@@ -158,7 +164,7 @@ async def _is_task(sentence: Sentence) -> bool:
 
 
 async def _followed(sentence: Sentence, asked: Asked) -> list[str]:
-    """The letter of the last answer, if the question leans on it: "and by when?"."""
+    """The id of the last answer's letter, if the question follows up on it: "and by when?"."""
     if not (last := _in_focus(sentence)):
         return []
     hits = await sentence.sources.drawer.search(sentence.text, sentence.language, last[1][:1])
@@ -172,7 +178,10 @@ async def _followed(sentence: Sentence, asked: Asked) -> list[str]:
 
 
 async def _reminder(sentence: Sentence, wish: Wish) -> Candidate | None:
-    """A letter supplies only the date. With several dates, the owner picks one."""
+    """Read a request for a reminder of a letter's deadline.
+
+    The letter supplies only the date. With several dates, the owner picks one.
+    """
     turn, drawer = sentence.turn, sentence.sources.drawer
     question, letters = wish.subject, []
     if not wish.subject:

@@ -70,7 +70,7 @@ async def recollected(sentence: Sentence) -> Candidate | None:
 
 
 async def read_memory(sentence: Sentence) -> Candidate | None:
-    """What is so clearly for the stores that no guess may come first."""
+    """Read a turn that is so clearly about stored facts that it must precede guessing readers."""
     if await firm_command(sentence):
         return None
     if asks_who_has(sentence.text) and not (await topic_of(sentence)).has_fleet_words:
@@ -80,7 +80,10 @@ async def read_memory(sentence: Sentence) -> Candidate | None:
 
 
 async def _about_an_event(call: Match, sentence: Sentence) -> Candidate:
-    """A fact may answer too: the party in the calendar need not be on the birthday."""
+    """Answer a question about an event, and add any stored fact that also answers it.
+
+    The two can differ: the party in the calendar need not be on the birthday.
+    """
     recollection, caller = sentence.sources.recollection, sentence.turn.caller
     is_search = {*call.arguments} == {"about"}
     if not is_search or not (told := await recollection.told_of(sentence.text, caller)):
@@ -108,7 +111,10 @@ async def _before(sentence: Sentence) -> Before:
 
 
 async def _is_another_command(sentence: Sentence, before: Before) -> bool:
-    """Whether a template has the turn. A yes or a number may answer the household's question."""
+    """Whether a template claims the turn for another command.
+
+    A yes or a number does not count while it may answer the household reader's question.
+    """
     command = await firm_command(sentence)
     if not isinstance(command, Match) or command.tool in CLASSIFIED:
         return False

@@ -40,7 +40,7 @@ _COMPLAINT = 0.25
 
 
 async def missed_at_home(sentence: Sentence, topic: Topic) -> Candidate | None:
-    """What Muster says itself to a turn that no reader is sure of; None if others may answer."""
+    """Muster's own reply to a turn that no reader is sure of; None if others may answer."""
     is_free = sentence.is_short and not (topic.names_fleet or sentence.last_approval)
     if is_free and asks_to_forget(sentence.text):
         return await _offer_to_forget(sentence, topic)
@@ -48,7 +48,7 @@ async def missed_at_home(sentence: Sentence, topic: Topic) -> Candidate | None:
 
 
 async def chatted(sentence: Sentence, topic: Topic) -> Candidate | None:
-    """A friendly word for a remark that wants nothing, unless a model is in the conversation."""
+    """A friendly reply to a remark that asks for nothing; None if a model should answer it."""
     text = sentence.text
     if topic.names_fleet or sentence.last_approval or not sentence.is_short:
         return None
@@ -62,7 +62,7 @@ async def chatted(sentence: Sentence, topic: Topic) -> Candidate | None:
 
 
 async def kept_from_talk(sentence: Sentence, topic: Topic) -> Candidate | None:
-    """What Muster says in place of a small model, unless something shows that the turn is talk."""
+    """Muster's own reply in place of a small model's; None if the turn is evidently talk."""
     turn, text = sentence.turn, sentence.text
     if await _is_talk(sentence, topic):
         return None
@@ -161,7 +161,7 @@ def _saying(text: str) -> Candidate:
 
 @once
 async def _subject_before(sentence: Sentence) -> str:
-    """Whether the last answer was about the "household", from "memory" or a model's "talk"."""
+    """The kind of the last answer: "household", "memory", a model's "talk", or "" for others."""
     told = await sentence.sources.told(sentence.turn.conversation)
     last = next((each for each in told if each.role is Role.ASSISTANT), None)
     if last is None or sentence.turn.said_at - last.at > LIFETIME:

@@ -32,7 +32,10 @@ async def read_people(sentence: Sentence) -> Candidate | None:
 def _for_everyone(
     sentence: Sentence, found: Addressed, known: Sequence[Person]
 ) -> Addressed | None:
-    """All but the speaker, with the operators as one. "Tell everyone on pc-1" is the fleet's."""
+    """Expand "everyone" to all people but the speaker, counting the operators as one.
+
+    None for a command to the fleet, such as "tell everyone on pc-1".
+    """
     own = owner_of(sentence.turn.role, sentence.turn.requester)
     others = {each.owner: each.name for each in known if each.owner != own}
     machine = sentence.sources.matcher.machine_in(sentence.text, sentence.site.machines)
@@ -81,7 +84,7 @@ async def _inbox(sentence: Sentence, language: str) -> Candidate:
 
 
 async def _reminding(sentence: Sentence, found: Addressed) -> Candidate | None:
-    """The household's reader finds the time and the text, as for the speaker's own reminder."""
+    """Read a reminder for other people, parsing its time and text as for the speaker's own."""
     turn = sentence.turn
     reading = await sentence.sources.household.read(
         found.text, found.language, Before(), owner=owner_of(turn.role, turn.requester)
@@ -95,7 +98,7 @@ async def _reminding(sentence: Sentence, found: Addressed) -> Candidate | None:
 
 
 def _calling(found: Addressed, calls: Sequence[Match], question: str = "") -> Candidate:
-    """Each call that can be for a person is made once for each."""
+    """Make a candidate of the calls, repeating each personal call for every addressee."""
     steps: list[Match] = []
     for call in calls:
         is_personal = call.tool in {"tell_person", "send_list", "set_reminder"}

@@ -35,7 +35,10 @@ async def read_choice(sentence: Sentence) -> Candidate | None:
 
 
 def _is_longer_yes(sentence: Sentence) -> bool:
-    """A yes to the household's question may go on, "yes, all of them", but not restrict it."""
+    """Whether the turn is a longer yes to the household's question, such as "yes, all of them".
+
+    A yes that restricts the request does not count.
+    """
     first, *others = sentence.thread.question.choices
     if others or not is_household(first.match.tool) or sentence.command:
         return False
@@ -46,7 +49,7 @@ def _is_longer_yes(sentence: Sentence) -> bool:
 
 
 def _confirmed(sentence: Sentence, offered_at: datetime, language: str) -> Candidate | None:
-    """A yes or no answers the newest question, which may be an approval's."""
+    """Apply a yes or no to the offered choices; None if an approval is the newer question."""
     offer, waiting = sentence.thread.question, sentence.waiting
     offered = offer.choices[: len(offer.choices) - offer.asides]
     choices = offered if offered or waiting else offer.choices

@@ -52,7 +52,10 @@ class Sources:
 
 
 class Named(NamedTuple):
-    """A text with machines' names for the nicknames of `single` machines, and for `every` one."""
+    """A text with nicknames replaced by machine names, in two versions.
+
+    `single` replaces only nicknames of single machines, and `every` replaces all of them.
+    """
 
     single: str
     every: str
@@ -119,8 +122,10 @@ class Sentence:
 
     @cached_property
     def query(self) -> Match | None:
-        """The query for a question whose every word the parser knows. If no machine is known, the
-        query says whether there is none or the API is away; a model would make one up.
+        """The fleet query for a question, if the parser knows all of its words.
+
+        If no machine is known, the query reports whether there are none or the API is unreachable.
+        A model would invent a machine.
         """
         site = self.site
         query = parse_question(self.text, site.machines, site.groups) if self.is_short else None
@@ -162,5 +167,5 @@ class Sentence:
         return call_of(self.turn, intent, tool, arguments)
 
     def answering(self, question: Question) -> Sentence:
-        """The same sentence, after another question."""
+        """A copy of the sentence in which `question` is the open question."""
         return replace(self, thread=replace(self.thread, question=question))

@@ -34,14 +34,17 @@ _WORD = re.compile(r"(\S+?)([.,!?:;]*(?:\s+|$))")
 
 @dataclass(frozen=True)
 class SmallCall:
-    """What a model is asked after it has answered a sentence with the `keyword`."""
+    """The request for a tool call that follows when a model has answered with the `keyword`."""
 
     sentence: Sentence
     keyword: str
 
     @property
     def is_possible(self) -> bool:
-        """Whether any call could pass. A request takes a CPU seconds."""
+        """Whether any call could be valid.
+
+        Checked first, since a request takes seconds on a CPU.
+        """
         needs = {"NUMBER": self._has_operand, "MEMORY": self._asks_to_remember}
         return self.sentence.is_short and needs.get(self.keyword, True)
 
@@ -80,7 +83,7 @@ class SmallCall:
 
     @property
     def _has_operand(self) -> bool:
-        """Without a number in the turn, the model would make up its operands."""
+        """Whether the turn or the last sum has a number. Otherwise the model would invent one."""
         words = with_digits(phrase(self.sentence.text), self.sentence.language)
         return bool(self._last_sum) or any(re.search(r"\d", word) for word in words)
 
@@ -90,14 +93,14 @@ class SmallCall:
 
     @property
     def _asks_to_remember(self) -> bool:
-        """Talk is full of facts, so one is stored only if the owner asks."""
+        """Whether the owner asks to store a fact. Facts mentioned in passing are not stored."""
         sentence, text = self.sentence, self.sentence.text
         is_asked = sentence.turn.by_operator and has(NOTE, text) and "?" not in text
         return is_asked and not sentence.sources.gate.redact.holds_secret(text)
 
 
 def _spans(text: str) -> list[str]:
-    """The rules for any run of a text's words, so that a model can neither invent nor misspell."""
+    """Grammar rules that match any run of the text's words, so a model can only quote it."""
     words = _WORD.findall(text)
     rules = [f"span ::= {' | '.join(f'w{at}' for at in range(len(words)))}"]
     for at, (word, gap) in enumerate(words):

@@ -1,4 +1,4 @@
-"""Weighs what a turn is about, whatever its readers make of it."""
+"""Estimates a turn's topic, independently of its readers."""
 
 from dataclasses import replace
 
@@ -11,7 +11,7 @@ from fleet.machines.selection import ALL
 
 @once
 async def topic_of(sentence: Sentence) -> Topic:
-    """How far a turn is talk, or about the fleet."""
+    """Score how likely a turn is to be talk, or a task for the fleet."""
     words, tokens = await sentence.words(), await sentence.tokens()
     if {*values(tokens, Kind.SELECTION, Kind.JOB)} - {ALL}:
         return Topic(names_fleet=True)

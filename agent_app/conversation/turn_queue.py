@@ -7,7 +7,9 @@ from agent_app.conversation.turns import Turn
 
 
 class TurnQueue:
-    """Answers turns one at a time, in order. Only a command overtakes, and only a model.
+    """Answers turns one at a time, in order.
+
+    The exception: a command may overtake turns that are waiting for a language model.
 
     `answer` and `is_command` must not raise.
     """

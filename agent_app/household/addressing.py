@@ -60,7 +60,10 @@ class Wish(Enum):
 
 @dataclass(frozen=True)
 class Addressed:
-    """`text` is the message, the list's name, or the sentence as the speaker's own reminder."""
+    """A request that is meant for other people.
+
+    `text` is the message, the list's name, or the sentence reworded as the speaker's own reminder.
+    """
 
     wish: Wish
     people: Sequence[str]
@@ -145,14 +148,14 @@ class _Grammar:
 
     @property
     def _anybody(self) -> str:
-        """The longest name comes first. "Anna's mother" is not Anna."""
+        """A regex for any addressee. It prefers the longest name, and rejects "Anna's mother"."""
         spellings = {each for name in self.names for each in (name, fold(name))}
         names = map(re.escape, sorted(spellings, key=lambda name: (-len(name), name)))
         others = (self.words.me, self.words.owner, self.words.everyone)
         return rf"(?:{'|'.join([*names, *others])})(?![\w'’-])"
 
     def _people(self, found: re.Match[str]) -> list[str]:
-        """Their names as the keys have them, each once."""
+        """The addressees in a match, each once and spelt as in the name of their key."""
         known = {fold(name): name for name in self.names}
 
         def meant(word: str) -> str:

@@ -1,4 +1,4 @@
-"""Parts a turn into a request and a remark beside it: "pause it, the oven isn't hot yet". Pure."""
+"""Splits a turn into a request and a side remark: "pause it, the oven isn't hot yet". Pure."""
 
 import re
 from collections.abc import Iterator
@@ -18,7 +18,7 @@ class Parted:
 
     @property
     def may_matter(self) -> bool:
-        """Whether the remark could change the request, so that the owner must say."""
+        """Whether the remark could change the request, so that the owner must be asked."""
         is_timed = any(piece.word in TIMES for piece in self.aside)
         words = spelt(_without_interjections(self.aside))
         return is_timed or has(words, "keeping", "doubting")
@@ -30,14 +30,14 @@ class Parted:
 
     @property
     def is_vague(self) -> bool:
-        """Whether the remark has no sign of a statement, so that it may say which are meant."""
+        """Whether the remark is no clear statement, and so may specify which things are meant."""
         words = spelt(_without_interjections(self.aside))
         signs = ("likely_verbs", "commenting", "negations", "statement_openers")
         return bool(words) and not _states(words, self.request.language, *signs)
 
     @property
     def is_joined(self) -> bool:
-        """Whether "and" stands between the two, so that the remark is hardly a reason."""
+        """Whether "and" joins the request and the remark, which is then unlikely to be a reason."""
         if self.is_idle:
             return False
         is_first = self.aside[0].start < self.request.pieces[0].start
@@ -85,7 +85,10 @@ def pointing_back(sentence: Sentence) -> Iterator[tuple[Sentence, Sentence]]:
 
 
 def _ends_with_a_remark(sentence: Sentence, at: int) -> bool:
-    """A remark needs a sign of a statement, or it could be one more item."""
+    """Whether the words from `at` on are a remark.
+
+    They must look like a statement, or they could be one more item.
+    """
     aside, language = sentence.pieces[at:], sentence.language
     # A verb behind the next comma is another clause's.
     inner = takewhile(lambda n: not _has_pause(sentence, at + n), range(1, _SUBJECT_WORDS))
@@ -108,7 +111,10 @@ def _ends_with_a_remark(sentence: Sentence, at: int) -> bool:
 
 
 def _begins_with_a_remark(sentence: Sentence, at: int) -> bool:
-    """Without a comma, "I asked you not to | cancel it" must stay in one piece."""
+    """Whether the words before `at` are a remark.
+
+    Without a comma, "I asked you not to | cancel it" must not be split.
+    """
     aside, following = sentence.pieces[:at], spelt(sentence.pieces[at:])
     if not _is_a_remark(sentence, aside):
         return False

@@ -1,4 +1,4 @@
-"""Reads turns that lean on the last one: an answer, a correction, one more item. Pure."""
+"""Reads follow-ups to the last turn: an answer, a correction, one more item. Pure."""
 
 import re
 
@@ -19,7 +19,7 @@ _REPEATABLE = frozenset({"add_to_list", "tick_off", "remove_from_list"})
 
 
 def reply_to(sentence: Sentence, situation: Situation) -> Reading | None:
-    """A turn that can be nothing but a reply, or a short word on what exists or was just said."""
+    """Read a reply to Muster's question, or a short follow-up about a reminder or answer."""
     before, language = situation.before, sentence.language
     if call := answer_to(before.data.get("reminder", {}), sentence.source, language):
         return Reading((call,))
@@ -37,7 +37,7 @@ def reply_to(sentence: Sentence, situation: Situation) -> Reading | None:
 
 
 def fragment(sentence: Sentence, situation: Situation) -> Reading | None:
-    """Items or a name that continue the last request about a list."""
+    """Read bare items or a name that continue the last request about a list."""
     before = situation.before
     if not before.calls or sentence.is_question:
         return None
@@ -63,7 +63,7 @@ def _completing(sentence: Sentence, call: Match, waiting: str) -> Match | None:
 
 
 def _replacing(sentence: Sentence, last: Match, situation: Situation) -> Match | None:
-    """As in "no, not potatoes, sweet potatoes"."""
+    """Read a correction of a list item: "no, not potatoes, sweet potatoes"."""
     if not (parts := _parts(sentence, "replacing")):
         return None
     added = items_in(last.arguments["items"]) if last.tool == "add_to_list" else []
@@ -74,7 +74,7 @@ def _replacing(sentence: Sentence, last: Match, situation: Situation) -> Match |
 
 
 def _continuing(sentence: Sentence, last: Match) -> Match | None:
-    """As in "and soap too"."""
+    """Read further items for the last list call: "and soap too"."""
     if last.tool not in _REPEATABLE or not (parts := _parts(sentence, "continuing")):
         return None
     is_timed = any(piece.word in TIMES for piece in sentence.pieces)

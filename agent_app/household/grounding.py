@@ -1,4 +1,4 @@
-"""Says the word that a sentence leaves out because the household knows it. Pure.
+"""Adds the word that a sentence omits because it is clear from the context. Pure.
 
 While a timer "eggs" runs, "never mind the eggs" is read as "never mind the eggs timer". The added
 word has no text of its own, so the call still has the owner's words.
@@ -67,13 +67,13 @@ def called(name: Pieces, situation: Situation) -> Reminder | None:
 
 
 def strangers(pieces: Pieces, reminder: Reminder) -> list[str]:
-    """The telling words that are not in a reminder's text."""
+    """The significant words that are not in a reminder's text."""
     words = _telling([piece.word for piece in pieces])
     return [w for w in words if not (_mentions(reminder, w) or is_a(w, "states", "progress"))]
 
 
 def last_reminder(situation: Situation) -> Reminder | None:
-    """The one that the last turn was about."""
+    """The reminder that the last turn was about; None unless there is exactly one."""
     before = situation.before
     if not (before.is_done and before.calls):
         return None
@@ -143,7 +143,10 @@ def with_its_verb(sentence: Sentence, before: Before) -> Sentence | None:
 
 
 def _mentions(reminder: Reminder, word: str) -> bool:
-    """A German compound is also named by a part, and a word by a compound that it begins."""
+    """Whether a reminder's text contains the word.
+
+    A German compound is also named by a part, and a word by a compound that it begins.
+    """
     if has_words(reminder.text, [word], reminder.language):
         return True
     pairs = (sorted((word, own), key=len) for own in plain_words(reminder.text))
@@ -156,7 +159,7 @@ def _mentions(reminder: Reminder, word: str) -> bool:
 
 
 def _is_called(reminder: Reminder, word: str) -> bool:
-    """A timer "Pizzateig" is also "der Teig"."""
+    """Whether a word names the reminder. A timer "Pizzateig" is also called "der Teig"."""
     is_tail = reminder.kind == "timer" and word[3:] and fold(reminder.text).endswith(word)
     return bool(is_tail) or has_words(reminder.text, [word], reminder.language)
 

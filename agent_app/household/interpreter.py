@@ -1,4 +1,4 @@
-"""Chooses a sentence's intent from the classifier's scores, and holds its call to every word."""
+"""Chooses a sentence's intent by the classifier's scores, and checks that no word is ignored."""
 
 import re
 from collections.abc import Awaitable, Callable, Iterator, Mapping, Sequence
@@ -66,7 +66,10 @@ _OPENING = 4
 
 
 def _undo(request: Request) -> Reading | None:
-    """A bare "undo" after anything else may be about the machines."""
+    """Read an undo request that names a list, timer or reminder, or follows a household change.
+
+    A bare "undo" after anything else may be about the machines.
+    """
     words, before = request.sentence.masked, request.situation.before
     kinds = {"list": Mark.LIST in words, "timer": "timer" in words, "reminder": has(words, "nouns")}
     what = next((kind for kind, is_named in kinds.items() if is_named), "")
@@ -185,7 +188,7 @@ class Interpreter:
         return None
 
     async def _with_what_is_left(self, sentence: Sentence, situation: Situation) -> Reading | None:
-        """A change to a list, and then "what's left"."""
+        """Read a change to a list that is followed by "what's left"."""
         first = list_phrases.before_what_is_left(sentence)
         reading = await self._as_typed(first, situation) if first else None
         if not reading or reading.question or reading.calls[-1].tool not in LIST_CHANGES:
@@ -225,7 +228,7 @@ class Interpreter:
     async def _with_the_remark(
         self, sentence: Sentence, parted: Parted, clauses: Sequence[Clause], situation: Situation
     ) -> Reading | None:
-        """Beside a request about a list, "the shelf is done" is a request too."""
+        """Read a remark beside a list request as a second request, such as "the shelf is done"."""
         if clauses[-1].tool not in LIST_TOOLS or parted.may_matter:
             return None
         own = _reading_of(clauses, sentence.language).calls
@@ -315,7 +318,10 @@ def _is_clear(clauses: Sequence[Clause]) -> bool:
 
 
 def _leaves_no_room(clauses: Sequence[Clause]) -> bool:
-    """Whether no remark can hide in a reading's value. A reminder's text keeps its own."""
+    """Whether the clauses' values cannot contain a side remark.
+
+    A remark inside a reminder's text is kept as part of that text.
+    """
     for each in clauses:
         if each.intent == "reminder" and each.request.inside:
             return bool(clauses[1:]) or not each.unread or each.unread[-1] > each.request.span.start
@@ -421,7 +427,10 @@ def _described(call: Match) -> str:
 
 
 def _needs_all(clause: Clause) -> bool:
-    """A question is answered despite an unknown word, unless that begins another request."""
+    """Whether a clause's unread words must block its call.
+
+    A question is answered despite an unknown word, unless that begins another request.
+    """
     words = [piece.word for piece in clause.request.sentence.pieces]
     joint = min(
         positions(words, "joints", "conditions") - {0, *clause.request.span}, default=len(words)
@@ -431,7 +440,7 @@ def _needs_all(clause: Clause) -> bool:
 
 
 def _rank(clause: Clause) -> float:
-    """Between two readings that are about as likely, the one that sets nothing wins."""
+    """A clause's score, lowered for unread words and for intents that set something."""
     doubts = len(clause.unread) + (clause.intent in _SETTING)
     return clause.score - _PER_DOUBT * doubts
 
@@ -478,7 +487,10 @@ def _is_likely(clause: Clause, score: float, against: float) -> bool:
 
 
 def _is_no_dish(clause: Clause) -> bool:
-    """Unlike "the cake takes an hour", "the parcel takes a week" asks for no timer."""
+    """Whether a sentence without the word "timer" has a duration too long for one.
+
+    "The cake takes an hour" asks for a timer, but "the parcel takes a week" does not.
+    """
     is_bare = clause.intent == "timer" and not clause.request.says("nouns")
     return is_bare and has(
         fold(clause.reading.calls[0].arguments.get("duration", "")), "long_units"
@@ -516,7 +528,10 @@ def _is_machines(said: str, request: Request) -> bool:
 
 
 def _may_name_a_machine(request: Request, call: Match) -> bool:
-    """A reminder's text and a task may, and a timer may be called "kitchen" as a machine is."""
+    """Whether a household request may contain a machine's name without being for the fleet.
+
+    A reminder's text or a task may, and a timer may be called "kitchen" like a machine.
+    """
     if "items" in call.arguments:
         return bool(request.inside[2:]) and not has(spelt(request.inside), "joints")
     if call.tool == "set_reminder" and request.says("reminding"):

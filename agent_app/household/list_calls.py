@@ -111,7 +111,10 @@ def untick(request: Request) -> Reading | None:
 
 
 def _edited(request: Request, tool: str, *, is_explicit: bool) -> Reading | None:
-    """Without a word of lists, "got the milk" is about one only if the milk is on it."""
+    """Read a request to change existing list items with `tool`.
+
+    If no list is mentioned, "got the milk" counts only while milk is on a list.
+    """
     _widen_to_reference(request)
     name, inside, situation = _list_of(request), spelt(request.inside), request.situation
     if is_a(inside, "quantities"):
@@ -148,7 +151,7 @@ def clear(request: Request) -> Reading | None:
 
 
 def tidy(request: Request) -> Reading | None:
-    """A mere "well done" removes nothing."""
+    """Remove the ticked items, but only if a word asks for removal: "well done" does not."""
     return without_the_ticked(request) if request.says("removing") else None
 
 
@@ -166,7 +169,7 @@ def means_the_ticked(sentence: Sentence) -> bool:
 
 
 def wanted(sentence: Sentence) -> Reading | None:
-    """The items of "Jo needs new socks". They are only added if the next clause says so."""
+    """Read the items of "Jo needs new socks". They are added only if the next clause says so."""
     hit = pattern("wanting").match(sentence.masked)
     if not hit or has(sentence.masked, *WEIGHTY, "fleet", "subjects"):
         return None

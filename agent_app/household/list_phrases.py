@@ -1,4 +1,4 @@
-"""Reads requests whose items only the stored lists can tell: "got everything but the tea". Pure."""
+"""Reads requests that only the stored lists can resolve: "got everything but the tea". Pure."""
 
 import re
 from collections.abc import Iterable
@@ -29,7 +29,7 @@ def reading_of(sentence: Sentence, situation: Situation) -> Reading | None:
 
 
 def with_its_list(sentence: Sentence, situation: Situation) -> Sentence:
-    """While there is a camping list, "the camping one" is that."""
+    """Replace "the camping one" with the list's name, if there is a camping list."""
     if "one" not in sentence.masked.split():
         return sentence
     for hit in re.finditer(
@@ -46,7 +46,7 @@ def with_its_list(sentence: Sentence, situation: Situation) -> Sentence:
 
 
 def without_its_purpose(sentence: Sentence) -> Sentence:
-    """In "start a packing list for the trip with gloves", the trip is neither name nor item."""
+    """Drop a list's purpose: "for the trip" in "start a packing list for the trip with gloves"."""
     pieces = sentence.pieces
     for at, (name, word) in enumerate(pairwise(pieces), 1):
         if not (name.word == Mark.LIST and name.value and is_a(word.word, "purposes")):
@@ -81,7 +81,10 @@ def _asked(sentence: Sentence, situation: Situation) -> Reading | None:
 
 
 def _edited(sentence: Sentence, situation: Situation) -> Reading | None:
-    """As in "wipes are in the basket". But "the rice is done" may mean a timer."""
+    """Read a statement that changes a list item: "wipes are in the basket".
+
+    Names of timers and reminders are excluded, since "the rice is done" may mean a timer.
+    """
     for kind, tool in _EDITS.items():
         parts = _parts(sentence, kind)
         if (
@@ -109,7 +112,7 @@ def _needed(sentence: Sentence, situation: Situation) -> Reading | None:
 
 
 def _with_amount(sentence: Sentence, situation: Situation) -> Reading | None:
-    """As in "make that two packs of rice", while rice is on a list."""
+    """Read a new amount for an item that is on a list: "make that two packs of rice"."""
     parts = _parts(sentence, "new_amount") if situation.before.tool in LIST_CHANGES else None
     if not (parts and _are_goods(sentence, parts["new"])):
         return None
@@ -136,7 +139,10 @@ def before_what_is_left(sentence: Sentence) -> Sentence | None:
 
 
 def _moved(sentence: Sentence, situation: Situation) -> Reading | None:
-    """The items are added first, so that a full list loses none."""
+    """Read a request to move items to another list.
+
+    The items are added before they are removed, so none is lost if the target list is full.
+    """
     if not (parts := _parts(sentence, "moving_items")):
         return None
     said, language, goal = sentence.said(parts["items"]), sentence.language, parts["to"][0].value
@@ -177,7 +183,7 @@ def _holding(items: list[str], named: Pieces, situation: Situation) -> ListName 
 
 
 def _quoted(items: Iterable[str]) -> str:
-    """A stored item stays whole, even with a comma or an "and" in it."""
+    """One item per line, in quotes if a comma or an "and" would otherwise split it."""
     return "\n".join(f'"{item}"' if items_in(item) != [item] else item for item in items)
 
 

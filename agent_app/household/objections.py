@@ -1,4 +1,4 @@
-"""Holds the calls that a model or a template made to the rule that every word counts."""
+"""Checks that the calls of a model or a template account for every word of the turn."""
 
 from collections.abc import Sequence
 
@@ -81,7 +81,10 @@ async def _is_for_somebody_else(
 
 
 def _is_asked_for(call: Match, sentence: Sentence, clauses: Sequence[Clause]) -> bool:
-    """Taking something away needs a word for it. And "got the milk" adds no milk."""
+    """Whether the sentence really asks for a call that adds or removes something.
+
+    A removal needs a word for removing, and "got the milk" must not add milk.
+    """
     if any(each.tool == call.tool for each in clauses) or call.tool not in _ADDING | DISCARDING:
         return True
     if any(each.score >= _CLEAR and each.tool not in _ADDING for each in clauses):

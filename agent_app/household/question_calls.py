@@ -123,7 +123,10 @@ def convert(request: Request) -> Reading | None:
 
 
 def _has_a_unit(piece: Piece, language: str) -> bool:
-    """Units of time have no placeholder, since "minutes" is a word of timers too."""
+    """Whether a piece is or contains a unit.
+
+    Units of time have no placeholder, since "minutes" is a word of timers too.
+    """
     is_word = bool(piece.word[3:]) and is_unit(piece.word, language)
     return piece.word in {Mark.UNIT, Mark.LENGTH} or is_word
 

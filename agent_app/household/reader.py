@@ -53,7 +53,7 @@ class Household:
         machines: Sequence[str] = (),
         is_whole: bool = True,
     ) -> str:
-        """Why calls that somebody else made of a turn must not run; "" if they may.
+        """Why a model's or template's calls for a turn must not run; "" if they may.
 
         Unless `is_whole`, further calls may follow for the turn's other requests.
         """
@@ -87,7 +87,7 @@ class Household:
 
 
 def _for_the_same_person(reading: Reading, sentence: Sentence, before: Before) -> Reading:
-    """After a reminder for Anna, "and at 3 to ring Jo" is for her too."""
+    """Keep the last reminder's recipient in a follow-up such as "and at 3 to ring Jo"."""
     person = before.calls[-1].arguments.get("person") if before.calls else None
     if not (person and sentence.pieces and with_its_verb(sentence, before)):
         return reading

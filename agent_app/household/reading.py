@@ -24,7 +24,7 @@ DISCARDING = frozenset({"cancel_reminder", "skip_reminder", "remove_from_list", 
 
 
 class Waiting(StrEnum):
-    """Why a call was not made. It stands in the call's `intent`, where the next turn finds it."""
+    """Why a call was not made. Stored in the call's `intent`, where the next turn finds it."""
 
     YES = "household_offer"
     ITEMS = "household_items"

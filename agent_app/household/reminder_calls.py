@@ -79,7 +79,7 @@ def reminder(request: Request) -> Reading | None:
 
 
 def _whole_text(pieces: Pieces, span: range) -> range:
-    """All that follows "remind me to" is the text, even words that could be a request's own."""
+    """Widen `span` to all that follows "remind me to", even words that look like a request."""
     words = [piece.word for piece in pieces]
     cue = min(positions(words, "reminding"), default=len(words))
     if cue == len(words):
@@ -103,7 +103,7 @@ def _whole_text(pieces: Pieces, span: range) -> range:
 
 
 def _opens_the_text(words: Sequence[str], at: int) -> bool:
-    """The "about" of "about 5 pm" opens nothing."""
+    """Whether the word at `at` introduces the reminder's text, unlike "about" in "about 5 pm"."""
     return is_a(words[at], "text_openers") and not _leads_a_time(words, at)
 
 
@@ -122,7 +122,10 @@ def alarm(request: Request) -> Reading | None:
 
 
 def _to_ring(request: Request, **arguments: object) -> Reading:
-    """The tool sees to the times inside the text. So those right behind it stay there."""
+    """Build the `set_reminder` call from the request's times and text.
+
+    Times that directly follow the text stay in it, because the tool parses the times inside a text.
+    """
     sentence, span = request.sentence, request.span
     pieces, end = sentence.pieces, span.stop
     for at in range(span.stop, len(pieces)) if span else ():
@@ -153,7 +156,7 @@ def _second_time(pieces: Pieces, times: Pieces) -> set[int]:
 
 
 def _with_last_day(when: str, request: Request) -> str:
-    """In "two days before that", "that" is the one day that the last answer names."""
+    """Replace "that" in "two days before that" with the only day that the last answer names."""
     lead, _, last = when.rpartition(" ")
     if not is_a(fold(last), "pronouns"):
         return when
@@ -217,7 +220,7 @@ def agenda(request: Request) -> Reading | None:
 
 
 def _with_its_week(text: str, now: datetime) -> str:
-    """From Friday on, "the coming week" is the next one."""
+    """From Friday on, replace "the coming week" with "next week"."""
     is_late = now.weekday() >= calendar.FRIDAY
     return pattern("coming_week").sub("next week", text) if is_late else text
 
@@ -323,7 +326,7 @@ def move(request: Request) -> Reading | None:
 
 
 def _with_at(whole: str, core: str) -> str:
-    """A bare "5" needs its "at", while "to 5 pm" is no time."""
+    """A time without its preposition, unless it is a bare number: "5" needs its "at"."""
     return whole if core.isdigit() else core
 
 

@@ -17,9 +17,10 @@ _COUNTED = frozenset({Mark.TIME, Mark.DAY, Mark.LENGTH, Mark.NUMBER})
 
 @dataclass
 class Request:
-    """`span` are the positions of the open value. The other pieces are the frame.
+    """A sentence read as one intent. `span` is the position of its free value.
 
-    It `is_grounded` once its value has been found to name something that exists.
+    The other pieces are the frame. `is_grounded` is set once the value is found to name something
+    that exists.
     """
 
     sentence: Sentence
@@ -69,7 +70,7 @@ class Request:
         return self.ask(reading, Waiting.NOTHING, "household-unread", words=self.quoted(places))
 
     def answer(self, reading: Reading) -> Reading:
-        """A question's call, unless it has left out words that name another day or time."""
+        """Return a question's reading, or ask back if it ignores words for another day or time."""
         unread = {*self.unread(reading)}
         places = [
             at

@@ -32,7 +32,7 @@ _SPOKEN = {
 
 
 class Scores:
-    """N-grams alone decide while there is no embedding model, or its examples are not yet read.
+    """Scores intents. Only n-grams are used until the examples have been embedded.
 
     So a timer never waits for the examples to be embedded, which is slow at the first start.
     """
@@ -53,7 +53,7 @@ class Scores:
         return await asyncio.to_thread(by_ngrams, ngrams, sentence)
 
     async def prepare(self) -> None:
-        """Train ahead of the first turn."""
+        """Train the classifiers before the first turn needs them."""
         await self.prepare_ngrams()
         with suppress(NoEmbedder):
             await asyncio.shield(self._trained())
@@ -70,7 +70,7 @@ class Scores:
             self._training.cancel()
 
     def _trained(self) -> asyncio.Task[Classifier]:
-        """Training that failed is tried again, since the model may have been installed."""
+        """The training task. A failed one is restarted, since the model may be installed by now."""
         if self._training is None or (self._training.done() and self._training.exception()):
             self._training = asyncio.create_task(self._train())
             # Without an embedding model it fails, and nobody may ask why.

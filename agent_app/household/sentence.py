@@ -102,7 +102,7 @@ class Sentence:
         return self.source[self.pieces[at - 1].end : self.pieces[at].start] if is_inner else " "
 
     def may_cut(self, at: int) -> bool:
-        """A value neither begins nor ends inside "ready-to-eat", but it may in "Eiertimer"."""
+        """Whether a value may begin or end at `at`: inside "Eiertimer", but not "ready-to-eat"."""
         return bool(re.search(r"[\s,:;]", self.gap(at))) or is_a(
             self.pieces[at].word, "compounds", "clitics"
         )
@@ -244,7 +244,7 @@ def _without_leads(time: Pieces) -> Pieces:
 
 
 def _reach(pieces: Pieces) -> int:
-    """How many of these words may be one time. A zone's name is no word of the grammar."""
+    """How many leading words may belong to one time, including the name of a time zone."""
     for at, piece in enumerate(pieces):
         is_zone = at and has(spelt(pieces[at + 1 : at + 1 + _LONGEST_NAME]), "zones")
         if not (_is_of_times(piece.word) or is_zone):

@@ -1,4 +1,4 @@
-"""Mends a slip of the finger in a word that carries a request, as in "remnd me". Pure."""
+"""Corrects typos in the keywords of a request, as in "remnd me". Pure."""
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
@@ -20,19 +20,22 @@ _STORED = ("text", "items", "name", "new")
 
 
 def with_mended_times(sentence: Sentence) -> Sentence:
-    """A misspelt "tomorrow" is mended even inside a reminder's text, or the day would be lost."""
+    """Correct a misspelt time word such as "tomorrow", even inside a reminder's text.
+
+    Otherwise the day would be lost.
+    """
     return _mended(sentence, _slips_in(sentence, "carrying_times"))
 
 
 def mendings(sentence: Sentence) -> Iterator[Sentence]:
-    """The sentence with all such words spelt right, and then with only the first."""
+    """The sentence with all such typos corrected, and then with only the first."""
     slips = _slips_in(sentence, "carrying")
     for count in sorted({len(slips), len(slips[:1])} - {0}, reverse=True):
         yield _mended(sentence, slips[:count])
 
 
 def keeps_the_texts(reading: Reading, typed: Sentence) -> bool:
-    """Whether all that would be stored is as it was typed: "Alam" may be somebody's name."""
+    """Whether typo correction left all stored texts as typed: "Alam" may be somebody's name."""
     texts = (call.arguments.get(key, "") for call in reading.calls for key in _STORED)
     return {word for text in texts for word in _LETTERS.findall(text)} <= {
         *_LETTERS.findall(typed.source)
@@ -68,7 +71,7 @@ def _undoubled(word: str) -> str:
 
 
 def _slips(word: str) -> Iterator[str]:
-    """A letter swapped with the next, left out or missed for the key beside it."""
+    """Yield a word's likely typos: a letter swapped, omitted or replaced by a nearby key."""
     for at in range(1, len(word)):
         before, letter, after = word[:at], word[at], word[at + 1 :]
         yield before + after[:1] + letter + after[1:]

@@ -93,5 +93,5 @@ def _any_of(entries: Iterable[str]) -> re.Pattern[str]:
 
 
 def _spelt(expression: str) -> str:
-    """Folding all of it would turn the placeholders into words."""
+    """Fold only non-ASCII letters; folding everything would turn placeholders into words."""
     return re.sub(r"[^\x00-\x7f]", lambda letter: fold(letter[0]), expression)

@@ -36,7 +36,7 @@ class ListItems(Subject):
 
     @override
     def revised(self, db: sqlite3.Connection, change: Change) -> Change | Text:
-        """An item that somebody has added again does not come back a second time."""
+        """Refuse to restore an item that somebody has added again."""
         if (row := change.after) is None:
             return change
         query = "SELECT text FROM list_items WHERE key = ? AND id != ?"

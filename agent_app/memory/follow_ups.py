@@ -1,4 +1,4 @@
-"""Read a statement that leans on the turn before it: "also …", "it's 34 now". Pure."""
+"""Read a statement that follows up on the previous turn: "also …", "it's 34 now". Pure."""
 
 import re
 
@@ -91,7 +91,7 @@ def leans_back(text: str) -> bool:
 
 
 def updated(fact: str, said: str) -> str | None:
-    """Like `amended`, but a reason may stand beside it: "she has grown, it's 31 now"."""
+    """Like `_amended`, but the statement may add a reason: "she has grown, it's 31 now"."""
     if new := _amended(fact, said):
         return new
     clauses = _clauses(said)
@@ -149,7 +149,10 @@ def is_about(reason: str, fact: str) -> bool:
 
 
 def without_reason(wanted: str) -> str:
-    """What to forget in "the tyres, we have fetched them". An exception is no reason."""
+    """Strip the reason from what to forget: "the tyres, we have fetched them".
+
+    An exception is not a reason, and is kept.
+    """
     first, *rest = _clauses(wanted) if len(wanted) <= _LONGEST else [wanted]
     return wanted if any(_LIMITING.match(each) for each in rest) else first
 
@@ -174,7 +177,10 @@ def is_bare_answer(text: str) -> bool:
 
 
 def _amended(fact: str, said: str) -> str | None:
-    """After "Leo's size is 30", "he is 8" tells his age, and "he's a 31" his size."""
+    """The fact as a follow-up statement corrects it; None if the statement is no correction.
+
+    After "Leo's size is 30", "he is 8" tells his age, and "he's a 31" his size.
+    """
     bare = " ".join(_CHANGED.sub("", said.replace("’", "'")).replace(",", " ").split())
     wears, numbers = _WEARS.fullmatch(bare.rstrip(" .!")), _NUMBER.findall(fact)
     if wears and _SIZE.search(fact) and len(numbers) == 1 and numbers != [wears["size"]]:

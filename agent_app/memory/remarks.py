@@ -1,4 +1,4 @@
-"""What a person has told in passing. Remarks are read from the conversations, and not copied."""
+"""What a person has mentioned in passing. Remarks are read from conversations, not copied."""
 
 import asyncio
 import json
@@ -66,7 +66,7 @@ _BLANKING = (
 
 
 class Remark(NamedTuple):
-    """The statements of the message `id`. It `is_reason` if they only explain a command."""
+    """The statements in the message `id`. `is_reason` is true if they only explain a command."""
 
     id: int
     text: str
@@ -75,7 +75,7 @@ class Remark(NamedTuple):
 
 
 class LastTurn(NamedTuple):
-    """`message` is the id of what was `said`."""
+    """The previous turn: what was `said`, that `message`'s id, and Muster's `answer`."""
 
     message: int = 0
     said: str = ""
@@ -93,17 +93,17 @@ class LastTurn(NamedTuple):
 
 
 class Remarks:
-    """Each key has its own remarks: no person finds another's."""
+    """Reads remarks from the conversations. A key only ever finds its own."""
 
     def __init__(self, store: Store) -> None:
         self._store = store
 
     async def all(self, caller: Caller) -> list[Remark]:
-        """Newest first."""
+        """All of the caller's remarks, newest first."""
         return await asyncio.to_thread(_remarks, await self._said(caller, limit=-1))
 
     async def near(self, text: str, caller: Caller) -> list[Remark]:
-        """Those that share a word with the text, in any language; newest first."""
+        """The remarks that share a word with the text, in any language; newest first."""
         question = Question(text)
         # Only for ASCII does LIKE ignore the case.
         words = (word for word in re.findall(r"[^\W_]+", text) if question.has(word))

@@ -12,7 +12,7 @@ from fleet.base.messages import Text, join_and, translate
 
 @dataclass(frozen=True)
 class Memories(Subject):
-    """The journal keeps no vectors. A memory that comes back is embedded again."""
+    """Undo for memories. The journal keeps no vectors, so a restored memory is embedded again."""
 
     memory: Memory
     table = "memories"
@@ -33,7 +33,7 @@ class Memories(Subject):
 
     @override
     def revised(self, db: sqlite3.Connection, change: Change) -> Change | Text:
-        """A fact that has been told again does not come back a second time."""
+        """Refuse to restore a fact that has been stored again."""
         if change.before is not None or not self.is_visible(change.row):
             return change
         query = "SELECT 1 FROM memories WHERE valid_to IS NULL AND text = ?"
@@ -76,4 +76,4 @@ class Messages(Subject):
 
     @override
     async def announce(self, changes: Sequence[Change]) -> None:
-        """Messages are read from the database whenever they are needed."""
+        """Do nothing: messages are not cached."""

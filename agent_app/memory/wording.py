@@ -32,7 +32,7 @@ _LONGEST_ABOUT_IT = 6
 
 
 class Scope(StrEnum):
-    """Who can answer a question. An `OPEN` one could be either."""
+    """Whether a question is about the household or general. An `OPEN` one could be either."""
 
     HOUSEHOLD = auto()
     OPEN = auto()
@@ -271,7 +271,7 @@ def _is_fragment(text: str) -> bool:
 
 
 def _question(sentence: str, names: frozenset[str]) -> Asked | None:
-    """A clause may ask after another has given the reason: "I'm at the shop, do we have milk"."""
+    """Find the question in a sentence, even after a reason: "I'm at the shop, do we have milk"."""
     starts = [0, *(hit.end() for hit in _CLAUSE_END.finditer(sentence))]
     for clause in (sentence[start:] for start in starts):
         readings = [(each, _asking(clause, each, names)) for each in _languages()]
@@ -283,7 +283,10 @@ def _question(sentence: str, names: frozenset[str]) -> Asked | None:
 
 
 def _clearest(readings: list[Asked]) -> Asked:
-    """A question may begin with "was" in both languages, but only one can read the rest."""
+    """Choose among a question's readings in each language, preferring one with a clear scope.
+
+    Both languages have questions that begin with "was", but only one can parse the rest.
+    """
     order = (Scope.GENERAL, Scope.HOUSEHOLD, Scope.OPEN)
     return min(readings, key=lambda asked: order.index(asked.scope))
 
@@ -357,7 +360,7 @@ def _split(text: str, language: _Language, names: Collection[str]) -> Iterator[_
 
 
 def _owns(word: str, following: list[str]) -> bool:
-    """Whether a word with an "s" is a name, to judge by the German noun after it."""
+    """Whether a word ending in "s" is a possessive name, judging by the German noun after it."""
     is_owned = fold("".join(following)).endswith(tuple(_file()["belongings"].split()))
     return is_owned and word not in {"s", *_file()["no_owners"].split()}
 

@@ -19,7 +19,10 @@ from fleet.base.times.wording import describe_moment
 
 @dataclass(frozen=True)
 class Answers:
-    """`now` is in the site's zone. With `has_calendar`, "nothing" covers its events too."""
+    """Words the reminder tools' answers. `now` is in the site's zone.
+
+    With `has_calendar`, an answer that there is nothing also covers the calendar's events.
+    """
 
     now: datetime
     language: str
@@ -45,11 +48,11 @@ class Answers:
         return "\n".join(f"- {each}" if lines[1:] else each for each in lines)
 
     def none_of(self, known: Sequence[Reminder]) -> str:
-        """That nothing fits, and what there is."""
+        """The answer that no reminder matches, followed by the existing ones."""
         return f"{self.say('reminder-none', others=len(known))}\n{self.lines(known)}".strip()
 
     def unknown(self, similar: Sequence[Reminder]) -> str:
-        """That no reminder has the answer, and those that mention a part of the question."""
+        """The answer that no reminder answers the question, followed by the similar ones."""
         if self.has_calendar and not similar:
             return self.say("calendar-unknown-event")
         heading = self.say("reminder-agenda-unknown", similar=len(similar))
@@ -65,7 +68,7 @@ class Answers:
         return self.say(key, words=words, when=literal(request.when), text=literal(request.text))
 
     def ended(self, key: str, reminder: Reminder, rings: Sequence[datetime] = ()) -> str:
-        """That a ring was silenced or skipped, and when the next one comes."""
+        """The answer that a ring was silenced or skipped, with the time of the next one."""
         said = self.about(key, reminder, rings)
         return f"{said}\n{self.about('reminder-stays', reminder)}" if reminder.due_at else said
 

@@ -1,4 +1,4 @@
-"""What each change makes of a timer or reminder. Pure.
+"""Applies changes to a timer or reminder, returning a new one. Pure.
 
 `now` is in the site's zone. A change that is not possible raises InvalidRequest.
 """
@@ -19,7 +19,7 @@ _LONGEST_MISSED = timedelta(days=7)
 
 
 def timed(reminder: Reminder, words: str, now: datetime, ring: datetime | None = None) -> Reminder:
-    """With the time that the words give, which ends a ring. What they leave open stays.
+    """The reminder at the time that `words` give. Unspecified parts stay, and any ringing stops.
 
     A single time for a series moves only one ring: this `ring`, or else the next. If the series
     is ringing, that time is a snooze, and the next ring stays.
@@ -49,7 +49,7 @@ def timed(reminder: Reminder, words: str, now: datetime, ring: datetime | None =
 
 
 def snoozed(reminder: Reminder, words: str, now: datetime) -> Reminder:
-    """Like `timed`, but "until 8" leaves a series' own time of day alone."""
+    """Like `timed`, but "until 8" does not change a series' regular time of day."""
     said = read(words)
     if reminder.series is None or said is None or said.length or said.repeats:
         return timed(reminder, words, now)
@@ -58,7 +58,7 @@ def snoozed(reminder: Reminder, words: str, now: datetime) -> Reminder:
 
 
 def skipped(reminder: Reminder, now: datetime, rings: Sequence[datetime] = ()) -> Reminder:
-    """A series without these rings, or without its next."""
+    """The series without these rings, or by default without its next ring."""
     if (rule := reminder.series) is None or reminder.due_at is None:
         raise localized(InvalidRequest, "reminder-no-series")
     rings = rings or [reminder.due_at]
@@ -94,7 +94,7 @@ def resumed(timer: Reminder, now: datetime) -> Reminder:
 
 
 def planned(reminder: Reminder, now: datetime) -> Reminder:
-    """A series with its next ring. A moved one that has passed since it was due stays due."""
+    """The series with `due_at` set to its next ring. A moved ring that was missed stays due."""
     if reminder.series is None:
         return reminder
     missed = [at for each in reminder.moved_to if (at := placed(each, now)) <= now]
@@ -102,7 +102,7 @@ def planned(reminder: Reminder, now: datetime) -> Reminder:
 
 
 def rung(reminder: Reminder, now: datetime, rung_until: datetime | None) -> Reminder:
-    """One that is due, as it rings. Several missed times ring once, for the latest of them.
+    """A due reminder in its ringing state. Several missed times ring once, for the latest.
 
     A time up to `rung_until` does not ring again, should an undo bring it back.
     """
@@ -125,7 +125,7 @@ def _repeating(reminder: Reminder, rule: Rule, now: datetime) -> Reminder:
 
 
 def _timer_timed(timer: Reminder, words: str, now: datetime) -> Reminder:
-    """A paused timer stays paused."""
+    """The timer with a new or changed length. A paused timer stays paused."""
     said, start = read(words), now.astimezone(UTC)
     left = timer.due_at - now if timer.due_at else timedelta(seconds=timer.seconds_left or 0)
     if said and said.is_added and said.length and left:

@@ -61,7 +61,10 @@ def asks_for_all(which: str) -> bool:
 
 
 def named(which: str, known: Sequence[Reminder], now: datetime) -> list[Reminder]:
-    """Those that a description fits: "the pasta timer", "all reminders", "at five" or "#12"."""
+    """The reminders that match a description: "the pasta timer", "all reminders" or "at five".
+
+    A number such as "#12" works too.
+    """
     return [each.reminder for each in meant(which, known, now)]
 
 
@@ -79,13 +82,13 @@ def meant(which: str, known: Sequence[Reminder], now: datetime) -> list[Meant]:
 
 
 def mentioning(words: str, known: Sequence[Reminder]) -> list[Reminder]:
-    """Those whose text has any word of a name."""
+    """The reminders whose text has any word of a name."""
     name = name_in(words)
     return [e for e in known if any(has_words(e.text, [word], e.language) for word in name)]
 
 
 def name_in(which: str) -> list[str]:
-    """The words that tell one timer or reminder from another, folded."""
+    """The words that distinguish one timer or reminder from another, folded."""
     return _telling(_without_nouns(which))
 
 
@@ -110,7 +113,10 @@ def _without_nouns(which: str) -> list[str]:
 
 
 def _without_noun(word: str) -> str:
-    """What is left of "Eiertimer" or "timer". "Morgige" becomes the day that it stands for."""
+    """Strip a noun such as "timer" from a word, as in "Eiertimer".
+
+    An adjective such as "morgige" becomes the day that it stands for.
+    """
     folded = fold(word).strip(".:")
     for adjective, day in (fold(item).split("=") for item in word_list("reminder-day-adjectives")):
         if folded.startswith(adjective):
@@ -120,7 +126,7 @@ def _without_noun(word: str) -> str:
 
 
 def _telling(words: Sequence[str]) -> list[str]:
-    """The words that say which one is meant, folded."""
+    """The words that identify a timer or reminder, folded."""
     ignored = listed("reminder-vague-words") | listed("reminder-all-words")
     return [word for word in phrase(" ".join(words)) if word not in ignored]
 
@@ -128,7 +134,7 @@ def _telling(words: Sequence[str]) -> list[str]:
 def _of_the_kind(
     which: str, known: Sequence[Reminder], now: datetime, *, is_named: bool
 ) -> list[Reminder]:
-    """Those that the noun may mean. Another kind counts only if there is none of that kind."""
+    """The timers or reminders of the kind that `which` names; other kinds only if there is none."""
     kinds = {*filter(None, map(kind_of, phrase(which)))}
     pool = [each for each in known if each.kind in kinds or not kinds]
     means_alarm = has_listed(which, "alarm")
@@ -144,7 +150,7 @@ def _of_the_kind(
 
 
 def _by_name(name: Sequence[str], pool: Sequence[Reminder]) -> list[Meant]:
-    """Those whose text has the words. "Last", "next" or "ringing" picks among them."""
+    """The reminders whose text has the words. "Last", "next" or "ringing" picks among them."""
 
     def having(words: Sequence[str]) -> list[Reminder]:
         fitting = [e for e in pool if has_words(f"{e.text} {e.recipient}", words, e.language)]
@@ -163,12 +169,12 @@ def _by_name(name: Sequence[str], pool: Sequence[Reminder]) -> list[Meant]:
 
 
 def next_of(reminder: Reminder) -> Meant:
-    """A series' next ring, or all of one that rings once."""
+    """Select a series' next ring, or the whole reminder if it rings only once."""
     return Meant(reminder, (reminder.due_at,) if reminder.rule and reminder.due_at else ())
 
 
 def _by_time(which: str, known: Sequence[Reminder], now: datetime) -> list[Meant]:
-    """Those that ring at a time among the words, and whose text has the other words."""
+    """The reminders that ring at a time among the words, and whose text has the other words."""
     for time, name in _times_among(_without_nouns(which)):
         pool = _of_the_kind(which, known, now, is_named=bool(name))
         pool = [each for each in pool if has_words(each.text, name, each.language)]

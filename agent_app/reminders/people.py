@@ -53,5 +53,5 @@ class People:
         return person.key_id in await asyncio.to_thread(phones.addresses, self._settings)
 
     async def notify(self, person: Person, text: str) -> bool:
-        """Whether their own address has accepted the text."""
+        """Send the text to the person's notification address; return whether it was accepted."""
         return await asyncio.to_thread(phones.send, self._settings, person.key_id, text)

@@ -64,6 +64,6 @@ class Question(Frozen):
 
 
 def as_length(said: str) -> str:
-    """For a timer, "12" means minutes."""
+    """A timer's length in words, with a bare number such as "12" read as minutes."""
     length = None if read_length(said) else read_length(said, unit="minutes")
     return f"{length.total_seconds() / 60:g} minutes" if length else said

@@ -95,7 +95,7 @@ class Reminder(Frozen):
         return min((at for at in (regular, *moved) if at), default=None)
 
     def rings_between(self, start: datetime, end: datetime) -> list[datetime]:
-        """Those that have not rung, from `start`, which is in the site's zone, until `end`."""
+        """The pending rings from `start`, which is in the site's zone, until `end`."""
         if self.due_at is None:
             return []
         moved = [placed(at, start) for at in self.moved_to]
@@ -116,13 +116,13 @@ def as_local(at: datetime, now: datetime) -> datetime:
 
 
 def is_untrusted(reminder: Reminder) -> bool:
-    """Whether the operators have its text from a key without their rights."""
+    """Whether the reminder is for the operators, but was written by a key with fewer rights."""
     is_theirs = reminder.owner == OPERATORS
     return is_theirs and bool(reminder.sender) and not is_operator(reminder.sender)
 
 
 def for_chat(reminder: Reminder) -> Reminder:
-    """With a text that Markdown shows as it was written."""
+    """The reminder with its text escaped for Markdown."""
     return reminder.but(text=literal(reminder.text))
 
 
@@ -136,7 +136,7 @@ def called(who: str, language: str, joint: Literal["from", "for", "to"]) -> str:
 
 
 def title(reminder: Reminder, language: str) -> str:
-    """What it is, as in "Timer “pasta” (9 minutes)"."""
+    """A reminder's title, as in "Timer “pasta” (9 minutes)"."""
     length = exact_duration(reminder.seconds or 0, language)
     text, kind = reminder.text, "alarm" if reminder.is_alarm else reminder.kind
     if reminder.is_message:
@@ -150,7 +150,7 @@ def title(reminder: Reminder, language: str) -> str:
 
 
 def due(reminder: Reminder, now: datetime, language: str) -> str:
-    """When it rings, as in "every day at 07:00"; empty if it rings no more."""
+    """When a reminder rings, as in "every day at 07:00"; empty if it rings no more."""
     if reminder.seconds_left is not None:
         left = exact_duration(reminder.seconds_left, language)
         return translate("timer-is-paused", language, left=left)
@@ -164,7 +164,7 @@ def due(reminder: Reminder, now: datetime, language: str) -> str:
 
 
 def line(reminder: Reminder, now: datetime, language: str) -> str:
-    """What it is, when it rings, and how long is left if that is soon."""
+    """A reminder's line in a list: its title, when it rings, and the time left if that is soon."""
     what, when = title(reminder, language), due(reminder, now, language)
     if not when:
         return translate("reminder-line-ringing", language, what=what)
@@ -178,7 +178,7 @@ def line(reminder: Reminder, now: datetime, language: str) -> str:
 
 
 def announcement(reminder: Reminder, now: datetime, language: str) -> str:
-    """What a ringing one says. A late one also says when it was due."""
+    """The text for a ringing reminder. If it rings late, the text says when it was due."""
     length = exact_duration(reminder.seconds or 0, language)
     text = reminder.text
     said = translate(f"{reminder.kind}-rings", language, named=bool(text), text=text, length=length)

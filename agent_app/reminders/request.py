@@ -47,12 +47,15 @@ def timer_name(text: str) -> str:
 
 
 def bare(text: str) -> str:
-    """Without its punctuation and a closing "please"."""
+    """The text without outer punctuation or a closing "please"."""
     return _CLOSING.sub("", text.strip(_PUNCTUATION))
 
 
 def _in_one_piece(found: Found) -> Request:
-    """Words between a leading time and "to …" may qualify it: "at 8 on gym days to pack"."""
+    """Split a request whose time is in one piece.
+
+    Words between a leading time and "to …" may qualify the time: "at 8 on gym days to pack".
+    """
     head, tail = _before_the_joint(found.rest)
     is_meant_as_time = head and (
         is_listed(head.split()[0], "qualifier") or any(each in head for each in found.unused)
@@ -85,7 +88,10 @@ def _is_inflected(word: str) -> bool:
 
 
 def _without_opening(words: list[str]) -> list[str]:
-    """German keeps its "an" before an article, whose case depends on it."""
+    """Drop the opening words of a reminder's text.
+
+    German keeps "an" before an article, whose case depends on it.
+    """
     rest = [*dropwhile(lambda w: is_listed(w, "opening") and not is_listed(w, "kept"), words)]
     is_idle = rest[1:] and is_listed(rest[0], "governing") and not _is_inflected(rest[1])
     return rest[1:] if is_idle else rest

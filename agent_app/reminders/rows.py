@@ -31,7 +31,7 @@ def moment(stamp: float | None) -> datetime | None:
 
 
 def insert(connection: sqlite3.Connection, reminder: Reminder, now: datetime) -> Reminder:
-    """Store a new one, and return it with its id."""
+    """Store a new reminder, and return it with its id."""
     values = _columns(reminder, now)
     names, places = ", ".join(values), ", ".join("?" * len(values))
     query = f"INSERT INTO reminders ({names}) VALUES ({places}) RETURNING *"  # noqa: S608 - ours
@@ -39,7 +39,7 @@ def insert(connection: sqlite3.Connection, reminder: Reminder, now: datetime) ->
 
 
 def update(connection: sqlite3.Connection, reminder: Reminder, now: datetime, **more: Any) -> None:
-    """Store a changed one, with `more` columns. One that is over is deleted."""
+    """Store a changed reminder with `more` columns, or delete it if it is over."""
     if reminder.is_over:
         connection.execute("DELETE FROM reminders WHERE id = ?", (reminder.id,))
         return

@@ -32,7 +32,7 @@ class StoredReminders(Subject):
 
     @override
     def is_loss(self, row: Row) -> bool:
-        """Silencing several rings needs no yes."""
+        """Whether the row would still ring. Only silencing several rings needs no confirmation."""
         return row["due_at"] is not None or row["seconds_left"] is not None
 
     @override

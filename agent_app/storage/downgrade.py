@@ -126,7 +126,7 @@ def take_back(connection: sqlite3.Connection, folder: Path, scripts: Path) -> No
 def _copy_rows(
     source: sqlite3.Connection, target: sqlite3.Connection, table: str, rowids: str | None = None
 ) -> None:
-    """Copy all rows, or those in a JSON array. They replace rows with the same key."""
+    """Copy a table's rows, or only `rowids` (a JSON array). Rows with the same key are replaced."""
     names = [name for (name,) in source.execute("SELECT name FROM pragma_table_info(?)", (table,))]
     (kind,) = source.execute("SELECT type FROM pragma_table_list(?)", (table,)).fetchone()
     if kind == "virtual":  # a search index has no other key

@@ -46,7 +46,7 @@ _REACH = 3
 
 
 class Answer(NamedTuple):
-    """The `intent` is UNKNOWN if the text quotes nothing.
+    """An answer from the stores. The `intent` is UNKNOWN if the text quotes nothing.
 
     If it `is_call`, the intent is a memory tool, which is to be called with the text.
     """
@@ -132,7 +132,7 @@ class Recollection:
         return sorted(facts, key=lambda each: -sum(question.shared(each.text).values()))
 
     async def _subject(self, caller: Caller) -> str:
-        """The person of the last memory turns."""
+        """The person that the last turns about memories were about; "" if there is none."""
         for skip in range(_REACH):
             turn = await self.memory.remarks.last_turn(caller, skip=skip)
             if turn.intent not in _MEMORY_TURNS:

@@ -26,7 +26,7 @@ class Change:
 
     @property
     def row(self) -> Row:
-        """Its latest content."""
+        """The row's latest content."""
         return self.after or self.before or {}
 
 
@@ -64,7 +64,7 @@ class Subject(ABC):
         return True
 
     def is_loss(self, row: Row) -> bool:
-        """Whether deleting the row counts towards "several"."""
+        """Whether the row counts when deciding if several things would be deleted."""
         return self.is_visible(row)
 
     def revised(self, db: sqlite3.Connection, change: Change) -> Change | Text:  # noqa: ARG002

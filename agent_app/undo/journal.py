@@ -61,7 +61,7 @@ class Journal:
         await self.expire()
 
     def recording(self, step: Step, consent: Consent) -> AbstractContextManager[None]:
-        """Within it, all `undoable` and `deleting` work belongs to this step. Any thread."""
+        """Record all `undoable` and `deleting` work in the block under this step. Any thread."""
 
         def record[T](work: Work[T], db: sqlite3.Connection, *, asks_first: bool) -> T:
             result, changes = self._tripwire.watch(db, work)

@@ -30,7 +30,7 @@ def recorded_by(recorder: Recorder) -> Iterator[None]:
 
 
 def undoable[T](work: Work[T]) -> Work[T]:
-    """`work`, which also writes its changes into the journal. Call this on the event loop."""
+    """Wrap `work` so that it also writes its changes to the journal. Call on the event loop."""
     recorder = _recorder.get()
     return partial(recorder, work, asks_first=False) if recorder else work
 

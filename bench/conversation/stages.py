@@ -26,7 +26,7 @@ NAMES = (*(name for table in _TABLES for name in table), *_METHODS)
 
 @contextmanager
 def without(names: Sequence[str]) -> Iterator[None]:
-    """These stages find nothing, or have no objection."""
+    """Switch off the named stages in the block: they find nothing and raise no objection."""
     with _replaced(lambda name, stage: AsyncMock(return_value=None) if name in names else stage):
         yield
 

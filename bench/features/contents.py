@@ -26,7 +26,7 @@ _REPEATS = ("every day at {}", "on weekdays at {}", "every Sunday at {}", "in 9 
 
 @cache
 def _vocabulary() -> list[str]:
-    """Natural words, as often as they occur."""
+    """Natural words with their repetitions, so that frequent ones are drawn more often."""
     return re.findall(r"\b[a-z]{5,12}\b", (PRODUCT / "bench/talk_dialogues.yaml").read_text())
 
 

@@ -119,7 +119,7 @@ def _probe(
 
 
 def _ask(muster: Muster, entrance: str, asked: str, shows: str) -> str | None:
-    """None if the request fails, or the page never shows it."""
+    """A probe's answer; None if the request fails or the page never shows the expected text."""
     try:
         match entrance:
             case "command":

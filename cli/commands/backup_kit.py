@@ -61,7 +61,10 @@ def kit(
 
 
 def hand_over(settings: Settings, *, as_json: bool, yes: bool = False) -> None:
-    """End a set-up with the kit. In a terminal without `yes`, it asks until that has left."""
+    """End a backup set-up by reminding the owner to copy the recovery kit.
+
+    In a terminal and without `yes`, it prompts until the kit has been copied.
+    """
     from fleet.backups import kit_copy
     from fleet.backups.repository import own_kit
 

@@ -125,7 +125,7 @@ class Calendars:
         return await asyncio.to_thread(Contents.model_validate_json, ended.stdout)
 
     def _keep(self, connection: Connection, found: Contents, known: Copy) -> None:
-        """`known` is the copy that the source was compared with."""
+        """Save a refresh's result. `known` is the copy that the source was compared with."""
         now, path, old = datetime.now(UTC), self._path(connection), self.copy_of(connection)
         read = known if found.digest == known.digest else found
         new = Copy(
@@ -209,7 +209,10 @@ def _slot(_path: Path) -> dict[object, Copy]:
 
 
 def _loaded(path: Path, version: object) -> Copy:
-    """Only a file's newest version stays in memory. A damaged one is read from its server again."""
+    """Load a calendar's copy, caching only its newest version.
+
+    A damaged file gives an empty copy, so the calendar is downloaded again.
+    """
     if (copy := (slot := _slot(path)).get(version)) is None:
         slot.clear()
         copy = slot[version] = Copy.from_file(path) or Copy()

@@ -50,7 +50,7 @@ class _Answer(NamedTuple):
 
 
 def download(source: Source) -> Download:
-    """Raises Unreadable."""
+    """Download a calendar. Raises Unreadable."""
     # The system's CAs, so that a server with the household's own certificate can be trusted.
     with httpx.Client(
         timeout=_SECONDS, verify=ssl.create_default_context(), trust_env=False
@@ -91,7 +91,10 @@ class _Server:
         self._hosts = {httpx.URL(source.url).host}
 
     def download(self) -> Download:
-        """A CalDAV calendar that needs a password is asked only for the events that matter."""
+        """Download the calendar by CalDAV or as an ICS file.
+
+        A CalDAV calendar that needs a password is asked only for the relevant events.
+        """
         url, has_user = httpx.URL(self._source.url), bool(self._source.user)
         first = self._properties(url) if has_user else None
         if first and any(map(_is_calendar, _responses(first))):
@@ -145,7 +148,10 @@ class _Server:
         return self._ask("PROPFIND", url, _PROPERTIES, depth)
 
     def _ask(self, method: str, url: httpx.URL, body: str = "", depth: int = 0) -> _Answer:
-        """httpx would follow a redirect with GET. The password follows none to a new host."""
+        """Send a request and follow redirects, without sending the password to a new host.
+
+        httpx's own redirect handling would change the method to GET.
+        """
         source = self._source
         headers = {"Depth": str(depth), "Content-Type": "application/xml"} if body else {}
         for _ in range(_MOST_REDIRECTS + 1):

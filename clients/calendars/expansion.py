@@ -48,7 +48,7 @@ _TIMES = ("DTSTART", "DTEND", "RECURRENCE-ID")
 
 
 class _TooSlow(BaseException):
-    """No library may swallow it."""
+    """The CPU time limit was hit. A BaseException, so that no library swallows it."""
 
 
 def expand(text: str, now: datetime, known: str = "") -> Contents:
@@ -82,7 +82,7 @@ def expand(text: str, now: datetime, known: str = "") -> Contents:
 
 
 def _home_zone(text: str) -> str:
-    """Google's name for the zone in which series of UTC times repeat; "" if it is unknown."""
+    """The zone in Google's X-WR-TIMEZONE, in which UTC series repeat; "" if it is unknown."""
     with suppress(LookupError, ValueError, OSError):
         return ZoneInfo(_value("X-WR-TIMEZONE", text)).key
     return ""

@@ -31,7 +31,7 @@ class Fault(StrEnum):
 
 
 class Unreadable(Exception):
-    """`choices` are the names of an account's calendars."""
+    """A calendar cannot be read. `choices` are the names of the account's calendars."""
 
     def __init__(self, fault: Fault, choices: tuple[str, ...] = ()) -> None:
         super().__init__(fault)
@@ -49,7 +49,7 @@ class Event(Frozen):
     is_private: bool = False
 
     def placed(self, zone: tzinfo | None) -> Event:
-        """The event on the clocks of a zone."""
+        """The event with its times converted to a zone."""
         start, end = (
             at.astimezone(zone) if at.tzinfo else at.replace(tzinfo=zone)
             for at in (self.start, self.end)

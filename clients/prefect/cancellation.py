@@ -40,7 +40,10 @@ class Cancellation(Frozen):
 
 
 class Cancellations(Schedules):
-    """`attempt` is the run's `run_count`: a retry does not inherit a request."""
+    """Stores cancellation requests, and work that cannot be stopped, in a run's inputs.
+
+    `attempt` is the run's `run_count`, so that a retry does not inherit a request.
+    """
 
     @operation
     def cancellation(self, run_id: str, attempt: int) -> Steps[Cancellation]:
@@ -57,7 +60,7 @@ class Cancellations(Schedules):
             yield from self.fetch("DELETE", f"/flow_runs/{run_id}/input/{_key(attempt, key)}")
 
     def _request_cancellation(self, run_id: str, attempt: int) -> Steps[tuple[str, ...]]:
-        """Return the machines to wait for."""
+        """Record the request, and return the machines to wait for."""
         is_first = yield from self._note(run_id, _key(attempt, _REQUEST), "")
         return (yield from self._cancellation(run_id, attempt)).finishing if is_first else ()
 
@@ -69,7 +72,7 @@ class Cancellations(Schedules):
         return Cancellation(is_requested=is_requested, finishing=tuple(sorted(notes.values())))
 
     def _note(self, run_id: str, key: str, value: str) -> Steps[bool]:
-        """Return whether it is new."""
+        """Store an input of the run; return False if the key already existed."""
         body = {"key": key, "value": value}
         try:
             yield from self.fetch("POST", f"/flow_runs/{run_id}/input", json=body)

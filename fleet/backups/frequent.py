@@ -36,7 +36,7 @@ def is_enabled(settings: Settings) -> bool:
 
 
 def round_at(settings: Settings, now: datetime) -> datetime | None:
-    """The start of the present round; None in the one that the hourly backup begins."""
+    """The start of the current round; None if that round starts with the hourly backup."""
     hourly = schedule.last_due(settings, now, 1)
     passed = (now - hourly) // ROUND
     return hourly + passed * ROUND if passed else None

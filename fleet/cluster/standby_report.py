@@ -83,7 +83,7 @@ def sentences(settings: Settings, report: StandbyReport | None) -> list[Text]:
 
 
 def takeover_words(settings: Settings, takeover: Takeover) -> dict[str, str]:
-    """Its local times, and this computer's name."""
+    """The values for a takeover's messages: its local times, and this computer's name."""
     times = {"at": takeover.at, "recent_at": takeover.recent_at, "rest_at": takeover.rest_at}
     words = {name: local_time(settings, moment) for name, moment in times.items()}
     return words | {"host": control_node.name()}

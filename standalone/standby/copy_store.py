@@ -50,7 +50,7 @@ class CopyStore:
     _connection: sqlite3.Connection
 
     def label(self) -> dict[str, Any] | None:
-        """What the sender said about the present files; None before the first."""
+        """The sender's metadata for the current files; None before the first transfer."""
         row = self._connection.execute("SELECT label FROM label").fetchone()
         return json.loads(row[0]) if row else None
 

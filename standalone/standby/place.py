@@ -79,7 +79,7 @@ class Place:
 
     @property
     def loaded(self) -> Path:
-        """Has the number of the term that the home would begin, once the copy is restored."""
+        """A file with the term that the home would begin, written once the copy is restored."""
         return self.folder / "loaded"
 
     def latest_term(self) -> int:

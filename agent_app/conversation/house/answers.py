@@ -60,7 +60,7 @@ async def answer_of_the_house(
 
 
 async def _how_to_connect(sentence: Sentence, candidates: Sequence[Candidate]) -> str | None:
-    """The answer to an order to switch a light, which no reader has taken."""
+    """Explain how to connect Home Assistant, if an order to switch a light went unhandled."""
     turn, text = sentence.turn, sentence.text
     is_switching = has_word("lights", text) and has(word_pattern("house-endings"), text)
     if not (is_switching and is_order(text)) or any(each.is_sure for each in candidates):
@@ -73,7 +73,10 @@ async def _how_to_connect(sentence: Sentence, candidates: Sequence[Candidate]) -
 
 
 async def _answer(link: Link, request: Request, turn: Turn) -> str | None:
-    """Raises MusterError only if nothing has been done."""
+    """Send the request to Home Assistant, and return its answer; None if it is declined.
+
+    Raises MusterError only if nothing has been done.
+    """
     is_patient = request.is_meant and not link.is_away
     async with link.session(_FULL_SECONDS if is_patient else _BRIEF_SECONDS) as house:
         if not link.inventory.devices:
@@ -102,7 +105,10 @@ async def _answer(link: Link, request: Request, turn: Turn) -> str | None:
 async def _recognised(
     house: HomeAssistant, request: Request, language: str, device: str | None
 ) -> tuple[str, Recognition]:
-    """Two words, such as "lights off", do not show their language."""
+    """Recognise the request, and return the language that matched with the result.
+
+    An order is tried in the other languages too: "lights off" is too short to show its language.
+    """
     found = await house.recognise(request.text, language, device)
     for other in LANGUAGES if request.is_order and not found.is_match else ():
         if other != language:
@@ -113,12 +119,16 @@ async def _recognised(
 
 
 def _may_open_doors(turn: Turn) -> bool:
-    """A television can speak to any microphone."""
+    """Whether the owner typed the turn. Speech is not trusted: it could come from a television."""
     return turn.caller.is_owner and turn.origin is not Origin.VOICE
 
 
 async def _opens_nothing(house: HomeAssistant, found: Recognition, inventory: Inventory) -> bool:
-    """Without a match, Home Assistant guesses at once, among all the devices that it exposes."""
+    """Whether sending the sentence cannot open a door.
+
+    Without a match, Home Assistant guesses among all exposed devices, so none of them may be a
+    door.
+    """
     if found.is_match:
         return is_harmless(found, inventory)
     exposed = await house.exposed()

@@ -19,7 +19,10 @@ _HARMLESS_INTENT = re.compile(
 
 
 def is_harmless(found: Recognition, inventory: Inventory) -> bool:
-    """Nobody can tell what an automation or a sentence of the owner's own does."""
+    """Whether a recognised sentence is known to open no door.
+
+    Automations and custom sentences never are, since their effect is unknown.
+    """
     if _HARMLESS_INTENT.fullmatch(found.intent):
         return True
     return bool(found.intent and found.targets) and not doors_among(found.targets, inventory)
@@ -42,7 +45,10 @@ def _may_open(entity: str, inventory: Inventory, groups: frozenset[str]) -> bool
 
 
 def _is_harmless_switch(switch: Device) -> bool:
-    """Many a gate is a relay called "Switch 2", so its name or class must tell what it switches."""
+    """Whether a switch's name or class shows that it controls a light or an appliance.
+
+    An unclear switch is not harmless, because many gates are relays with names like "Switch 2".
+    """
     names = " ".join([switch.id.replace("_", " "), *switch.names])
     if has_word("lights", names):
         return True

@@ -54,7 +54,7 @@ def connection_to(address: str, token: str) -> Connection:
 
 
 def stored(settings: Settings) -> Connection | None:
-    """Raises DamagedFile."""
+    """The stored connection to Home Assistant, if any. Raises DamagedFile."""
     return next(iter(read_connections(settings, _KIND)), None)
 
 
@@ -65,7 +65,7 @@ def disconnect(settings: Settings) -> bool:
 
 @asynccontextmanager
 async def reached(connection: Connection, seconds: float) -> AsyncIterator[HomeAssistant]:
-    """A session that ends after these seconds. Raises MusterError."""
+    """Open a session with Home Assistant that times out after `seconds`. Raises MusterError."""
     try:
         async with asyncio.timeout(seconds), session(connection.url, connection.secret) as house:
             yield house
@@ -101,9 +101,9 @@ async def status(settings: Settings) -> HouseStatus:
 
 
 class Link:
-    """Follows the stored connection; used on the agent's loop.
+    """The agent's connection to Home Assistant and its cached devices. Used on the agent's loop.
 
-    It `is_away` from a failure until the next success.
+    `is_away` is true from a failure until the next success.
     """
 
     def __init__(self, settings: Settings) -> None:
@@ -115,7 +115,7 @@ class Link:
         self._is_refused = False
 
     def is_connected(self) -> bool:
-        """Notices a change on the page or in the shell."""
+        """Whether a connection is stored. Rereads the file, which the page or CLI may change."""
         try:
             connection = stored(self._settings)
         except MusterError:  # `doctor` reports the file, and other commands must go on
@@ -126,7 +126,7 @@ class Link:
         return connection is not None
 
     async def refresh(self) -> None:
-        """Read the devices if they are due. Raises MusterError."""
+        """Reload the devices if the cached list is stale. Raises MusterError."""
         if not self.is_connected() or time.monotonic() < self._due:
             return
         asked = self.connection
@@ -139,7 +139,10 @@ class Link:
 
     @asynccontextmanager
     async def session(self, seconds: float) -> AsyncIterator[HomeAssistant]:
-        """Raises MusterError. A refused token is not sent again: Home Assistant may ban us."""
+        """Open a session, and record whether it failed. Raises MusterError.
+
+        A refused token is not sent again, because Home Assistant may ban this address.
+        """
         if (asked := self.connection) is None:
             raise localized(InvalidRequest, "house-disconnected")
         if self._is_refused:

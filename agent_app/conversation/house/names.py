@@ -14,7 +14,11 @@ _STAND_IN = "thing"
 
 @dataclass(frozen=True)
 class Mention:
-    """A sentence `is_named` if it has a name from Home Assistant. `rest` lacks those names."""
+    """The devices and areas that a sentence mentions.
+
+    `is_named` is true if it contains a name from Home Assistant. `rest` is the sentence without
+    those names.
+    """
 
     rest: str
     is_named: bool = False
@@ -25,7 +29,10 @@ class Mention:
 
 
 def mention_in(text: str, inventory: Inventory, of_the_fleet: Collection[str]) -> Mention:
-    """A name that the fleet has too is the house's only beside a device: "the office light"."""
+    """Find Home Assistant's devices and areas in a text.
+
+    A name that the fleet also uses counts only as an area beside a device: "the office light".
+    """
     taken = {_plain(each) for each in of_the_fleet}
     exposed = (each for each in inventory.devices.values() if each.is_exposed)
     names = {_plain(name) for each in exposed for name in each.names} - taken

@@ -35,8 +35,10 @@ _MOST_WORDS = 5
 
 @dataclass(frozen=True)
 class Request:
-    """The `text` to send. A turn that `is_meant` for the house learns if that is unreachable.
-    One that `is_order` goes to no other reader, even if the house declines it.
+    """A request for Home Assistant. `text` is the sentence to send.
+
+    With `is_meant`, the speaker is told if Home Assistant is unreachable. With `is_order`, no other
+    reader gets the turn, even if Home Assistant declines it.
     """
 
     text: str
@@ -74,7 +76,10 @@ async def asks_to_undo_it(sentence: Sentence) -> bool:
 
 
 async def _naming(sentence: Sentence, mention: Mention, *, is_misread: bool) -> Request | None:
-    """A poem about the weather, or a note about the door's key, needs no house."""
+    """The request for a sentence that mentions a device or area; None if it is not for the house.
+
+    A poem about the weather, or a note about the door's key, needs no house.
+    """
     text = sentence.text
     is_general = not is_misread and is_talk(text, after="", is_likely=False)
     if is_question(text) and not has("^<requests>", text):
@@ -87,13 +92,16 @@ async def _naming(sentence: Sentence, mention: Mention, *, is_misread: bool) -> 
 
 
 def _with_device(text: str, before: Sequence[str]) -> str:
-    """Home Assistant's sentences have no "it", and no "again"."""
+    """Drop filler words, and replace "it" with the last device: Home Assistant knows neither."""
     text = without(word_pattern("house-fillers"), text)
     return pattern(_PRONOUN).sub(lambda _: before[0], text, count=1) if len(before) == 1 else text
 
 
 def _is_a_persons(sentence: Sentence) -> bool:
-    """A program's turn is tainted from its start, and a long one may be a pasted file."""
+    """Whether the turn is a short one by a member of the household, and free of secrets.
+
+    A program's turn is tainted from its start, and a long turn may be a pasted file.
+    """
     turn = sentence.turn
     is_own = turn.caller.is_of_the_house and not turn.tainted and sentence.is_short
     is_for_a_model = turn.reach.model or REPEATS in turn.meta
@@ -123,7 +131,10 @@ async def _is_about_the_fleet(sentence: Sentence, mention: Mention) -> bool:
 
 
 async def _means_the_air(sentence: Sentence, *, is_read: bool) -> bool:
-    """A processor has a temperature and a fan too, but only the owner speaks of those."""
+    """Whether a word such as "temperature" or "fan" is about a room rather than a processor.
+
+    Only the owner is expected to ask about processors.
+    """
     if not sentence.turn.caller.is_owner:
         return True
     return is_order(sentence.text) and not is_read and await _is_no_task(sentence)

@@ -72,7 +72,10 @@ def _text(part: Any) -> str:
 
 
 def _decoded(data: bytes, charset: str) -> str:
-    """Mail programs leave the charset out, misname it, and call Windows-1252 Latin-1."""
+    """Decode a part of a mail, tolerating a missing or wrong charset.
+
+    Latin-1 is read as Windows-1252, which mail programs often mislabel that way.
+    """
     try:
         return data.decode("cp1252" if charset == "iso-8859-1" else charset)
     except LookupError, ValueError:

@@ -7,7 +7,7 @@ MOST_PAGES, MOST_CHARACTERS, MOST_SCANS = 300, 1_000_000, 20
 
 
 class Unreadable(Exception):
-    """A file has no text. The argument is the end of a message's key in attachments.ftl."""
+    """A file has no readable text. The argument ends the key of a message in attachments.ftl."""
 
 
 @dataclass(frozen=True)

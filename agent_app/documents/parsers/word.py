@@ -33,7 +33,7 @@ def word_pages(data: bytes) -> list[Page]:
 
 
 def _text(element: Any) -> str:
-    """`Paragraph.text` would leave out tracked insertions, form controls and text boxes."""
+    """An XML element's visible text."""
     if element is None or (name := str(element.tag).rpartition("}")[2]) in _UNSEEN:
         return ""
     if name == "t":

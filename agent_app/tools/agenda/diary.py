@@ -19,7 +19,10 @@ _SLACK = timedelta(days=2)
 
 @dataclass(frozen=True)
 class Diary:
-    """`copies` are by the calendar's name. `is_connected` also counts those that are hidden."""
+    """The calendars as one caller sees them. `copies` are keyed by the calendar's name.
+
+    `is_connected` also counts the calendars that are hidden from the caller.
+    """
 
     copies: dict[str, Copy]
     now: datetime
@@ -29,7 +32,7 @@ class Diary:
     is_damaged: bool = False
 
     def events(self) -> Iterator[Event]:
-        """Others learn of an event that is marked as private only that it takes place."""
+        """All events. The title and place of private ones are hidden from all but the owner."""
         hidden = {"title": translate("calendar-private", self.language), "place": ""}
         for copy in self.copies.values():
             for event in copy.events:

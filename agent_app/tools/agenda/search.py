@@ -30,20 +30,20 @@ def events_named(words: str, diary: Diary) -> list[Event]:
 
 
 def asks_for_the_next(text: str) -> bool:
-    """Whether it asks for "my next appointment", and names none."""
+    """Whether a text asks for "my next appointment" without naming one."""
     pairs = pairwise(_WORD.findall(fold(text)))
     is_next = any(one in _listed("next") and noun in _listed("events") for one, noun in pairs)
     return is_next and not names_something(text)
 
 
 def asks_for_more(text: str) -> bool:
-    """Whether it asks where or when, and names nothing: "and where is that?"."""
+    """Whether a text asks where or when, and names nothing: "and where is that?"."""
     is_bare = {*_WORD.findall(fold(text))} <= _idle() - _listed("past") - _listed("next")
     return is_bare and (has_word(text, "where") or has_word(text, "when"))
 
 
 def names_something(text: str) -> bool:
-    """Whether it has a word that could be in a title, unlike "do I have appointments"."""
+    """Whether a text has a word that could be in a title, unlike "do I have appointments"."""
     return not {*_telling(text)} <= _listed("events")
 
 
@@ -61,7 +61,10 @@ def _fitting(name: Iterable[str], titles: set[str]) -> set[str]:
 
 
 def _telling(text: str) -> list[str]:
-    """A noun such as "meeting" counts only if it is all there is."""
+    """The significant words of a text.
+
+    A noun such as "meeting" counts only if there is no other.
+    """
     words = [word for word in _WORD.findall(fold(text)) if word not in _idle()]
     bare = [min(word.removesuffix(e) for e in _listed("events")) for word in words]  # the shortest
     specific, general = ([w for w in each if w and Question(w).has(w)] for each in (bare, words))

@@ -68,7 +68,7 @@ def _answer(day: str, about: str, own: Sequence[Reminder], diary: Diary) -> Tool
 
 
 def _left(period: Period, diary: Diary) -> Period:
-    """As with reminders, what is over is left out, unless the whole period is."""
+    """The part of a period that is still to come, or all of it if it is already over."""
     return Period(diary.now, period.end) if period.start < diary.now < period.end else period
 
 

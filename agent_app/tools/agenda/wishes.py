@@ -1,4 +1,4 @@
-"""Reads wishes about events: to add one, or to be reminded of one. Pure."""
+"""Reads requests about events: to add one, or to be reminded of one. Pure."""
 
 import re
 from functools import cache
@@ -25,7 +25,7 @@ def event_to_add(text: str, language: str) -> str | None:
 
 
 def before_the_errand(text: str) -> str:
-    """Of a reminder's text "the flight to pack" or "the flight to Rome", the part "the flight"."""
+    """The event in a reminder's text: "the flight" in "the flight to pack" or "… to Rome"."""
     return re.split(rf"(?i),| {_any('errand')}", text)[0]
 
 
@@ -41,7 +41,7 @@ def parted(event: str, language: str) -> tuple[str, str] | None:
 
 
 def _trimmed(words: str) -> str:
-    """Without the prepositions that a time has left at either end."""
+    """The words without the prepositions that removing a time has left at either end."""
     loose = _any("loose-ends")
     return re.sub(rf"(?i)^(?:{loose}\W*)+|(?:\W+{loose})+$", "", words).strip(" ,:")
 

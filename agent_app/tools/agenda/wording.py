@@ -50,7 +50,7 @@ def title(event: Event, answers: Answers) -> str:
 
 
 def described(event: Event, answers: Answers) -> str:
-    """Its title and place, as Markdown."""
+    """An event's title and place, as Markdown."""
     return literal(title(event, answers) + (f" ({event.place})" if event.place else ""))
 
 

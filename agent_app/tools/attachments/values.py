@@ -35,7 +35,7 @@ class Amount(NamedTuple):
 
 
 class Day(NamedTuple):
-    """A date as it is written, perhaps without a year. 03/04/2027 `may_be_swapped`."""
+    """A date as written, perhaps without a year. `may_be_swapped` marks ones like 03/04/2027."""
 
     year: int | None
     month: int
@@ -97,7 +97,10 @@ def invents(answer: str, source: str) -> bool:
 
 
 def _value_of(figure: str) -> Decimal:
-    """Of 1.234,50 as of 1,234.50: only a separator before one or two last digits is a point."""
+    """Parse 1.234,50 or 1,234.50.
+
+    The decimal point is a separator before the last 1 or 2 digits.
+    """
     whole, *cents = re.split(r"[.,](?=\d\d?$)", figure)
     return Decimal(".".join([re.sub(r"[^\d-]", "", whole), *cents]))
 
@@ -114,7 +117,7 @@ def _kinds() -> dict[str, re.Pattern[str]]:
 
 @cache
 def month_numbers() -> dict[str, int]:
-    """By the months' whole and short names in all languages, in lower case."""
+    """Month numbers by their full and short names in all languages, in lower case."""
     tables = (
         get_month_names(w, locale=code) for code in LANGUAGES for w in ("wide", "abbreviated")
     )

@@ -1,4 +1,4 @@
-"""Reads a wish to be reminded of a letter's deadline, and finds that date. Pure."""
+"""Reads a request to be reminded of a letter's deadline, and finds that date. Pure."""
 
 import re
 from collections.abc import Sequence
@@ -19,7 +19,10 @@ _LONGEST_LEAD = 3
 
 
 class Wish(NamedTuple):
-    """`subject` names the letter, or is empty for the last one. `clock` is a time in words."""
+    """A request to be reminded of a letter's deadline.
+
+    `subject` names the letter, or is empty for the last one. `clock` is a time in words.
+    """
 
     subject: str
     lead: Length
@@ -34,7 +37,7 @@ class Wish(NamedTuple):
 
 
 def wish_in(text: str, language: str) -> Wish | None:
-    """None unless it asks for a reminder whose day only a letter can tell."""
+    """Read a request for a reminder whose day must come from a letter; None for other texts."""
     if not has("reminding", text):
         return None
     lead, rest = _without_lead(text)

@@ -42,7 +42,10 @@ class Letter(Frozen):
 
 @dataclass(frozen=True)
 class Passage:
-    """A sentence or a row. `number` counts from 0, and `page` from 1. OCR `is_recognised`."""
+    """A sentence or table row of a letter. `number` counts from 0, and `page` from 1.
+
+    `is_recognised` is true if the text comes from OCR.
+    """
 
     number: int
     page: int
@@ -68,13 +71,13 @@ def date_of(passages: Sequence[Passage], today: date) -> date | None:
 
 
 def _words_of(text: str) -> str:
-    """With its dates' months and years, so that "the March bill" finds 01.03.27."""
+    """The searchable text plus its dates' months and years: "the March bill" must find 01.03.27."""
     days = (f"{month_name(day.month)} {day.year or ''}" for day in days_in(text))
     return searchable(" ".join([text, *days]))
 
 
 def _cut(page: str, number: int) -> Iterator[str]:
-    """Without a last line such as "2 / 3" or "Page 2 of 3"."""
+    """Cut a page into passages, omitting a footer such as "2 / 3" or "Page 2 of 3"."""
     footer = rf"\n *(?:[A-Z]\w+ )?{number} ?(?:/|of|von) ?\d{{1,3}}$"
     for paragraph in _unwrapped(re.sub(footer, "", page)):
         for sentence in _SENTENCE_END.split(" ".join(paragraph.split())):

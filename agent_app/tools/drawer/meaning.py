@@ -26,7 +26,10 @@ _LABEL = Label(kind="letter", machine=None)
 
 
 class Meaning:
-    """Used on the agent's loop. Until a letter is embedded, only its words find it."""
+    """Semantic search over the letters. Used on the agent's loop.
+
+    Until a letter is embedded, only the word search finds it.
+    """
 
     def __init__(self, store: Store, embedder: Embedder, directory: Path) -> None:
         self._store, self._embedder, self._probe = store, embedder, Probe(directory)
@@ -46,7 +49,7 @@ class Meaning:
         return vector
 
     def nearest(self, vector: Vectors | None, most: int) -> list[int]:
-        """The letters of the nearest pages."""
+        """The ids of the letters whose pages are nearest to the vector."""
         if self._index is None or vector is None:
             return []
         return [letter for letter, _ in self._index.search(vector, most)]

@@ -22,7 +22,10 @@ class Period(NamedTuple):
 
 
 def period_in(text: str, today: date) -> Period:
-    """A single month or year is left as a word, since a letter may be about it and come later."""
+    """Find the period in a text: "last year", "this year" or several months.
+
+    A single month or year stays a search word, since a letter about it may be dated later.
+    """
     rest, year = searchable(text), None
     for name, back in (("last_year", 1), ("this_year", 0)):
         rest, count = pattern(name).subn(" ", rest)

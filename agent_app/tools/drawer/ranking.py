@@ -54,7 +54,7 @@ class Hit:
 
 
 def weights_of(asked: Asked, having: Mapping[Term, Collection[int]], total: int) -> Weights:
-    """Rare words count most. A compound that no letter has is left to its parts."""
+    """Weigh the question's terms, rare ones highest. An unmatched compound is left to its parts."""
     return {
         term: term.weight * math.log(2 + total / max(1, len(having[term])))
         for term in asked.terms
@@ -80,7 +80,10 @@ def hit_in(
     weights: Weights,
     vector: Vectors | None,
 ) -> Hit:
-    """`vector` is the question's, scaled by how far the embedding model can be trusted."""
+    """Score a letter and its passages for a question.
+
+    `vector` is the question's, scaled by how far the embedding model can be trusted.
+    """
     name, total = searchable(letter.name.rpartition(".")[0]), sum(weights.values()) or 1
     whole = name + "".join(each.words for each in passages)
     head = name + "".join(each.words for each in passages[:_HEAD] if _is_title(each))
@@ -141,7 +144,7 @@ def answering(hits: Sequence[Hit], asked: Asked) -> list[Hit]:
 
 
 def _best_of(has: Sequence[float], order: Sequence[int]) -> int:
-    """The best passage that has something, or else the best of all."""
+    """The index of the best passage with a non-zero `has`, or else of the best of all."""
     return next((at for at in order if has[at]), order[0])
 
 
@@ -168,7 +171,10 @@ def _opening(passages: Sequence[Passage]) -> Sequence[Passage]:
 def _word_scores(
     rows: Mapping[Term, Sequence[float]], weights: Weights, in_head: Weights, count: int
 ) -> list[float]:
-    """Each passage's share of the words, with some of its neighbours': "It costs £52"."""
+    """Score each passage by the question's words that it has, plus a share of its neighbours'.
+
+    The share finds answers that repeat no word of the question, such as "It costs £52".
+    """
     # A word that names the letter, or fills it, says little about the place in it.
     local = {
         term: weights[term] * (0.2 if in_head[term] else 1) / math.sqrt(max(1, sum(row)))
@@ -186,7 +192,10 @@ def _is_title(passage: Passage) -> bool:
 
 
 def _values(letter: Letter, passages: Sequence[Passage], asked: Asked) -> list[float]:
-    """The line with the letter's own date seldom answers "when"."""
+    """Score each passage by whether it has the kind of value that is asked for.
+
+    The letter's own date scores less, since it seldom answers "when".
+    """
     values = [_value(each, asked) for each in passages]
     if letter.dated and "date" in asked.kinds:
         values[next((e.number for e in passages if has_kind("date", e.text)), 0)] /= 4

@@ -14,9 +14,10 @@ def scope_of(text: str) -> Scope:
 
 
 def is_answer(asked: Asked, hit: Hit, *, is_task: bool) -> bool:
-    """The less a question points to a letter, the more of its words the letter must have.
+    """Whether a hit is good enough to answer the question.
 
-    It `is_task` if it resembles a request about the machines.
+    The less the question points to a letter, the more of its words the letter must have. `is_task`
+    means that it resembles a request about the machines.
     """
     scope = scope_of(asked.text)
     is_own = scope is Scope.HOUSEHOLD or asked.has("definite")

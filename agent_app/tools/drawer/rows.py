@@ -28,7 +28,7 @@ def total(connection: sqlite3.Connection) -> int:
 
 
 def newest(connection: sqlite3.Connection) -> list[int]:
-    """All ids, by the letters' own dates."""
+    """All letters' ids, newest first by the date in the letter."""
     query = "SELECT json_group_array(id) FROM (SELECT id FROM letters ORDER BY dated DESC, id DESC)"
     return json.loads(connection.execute(query).fetchone()[0])
 
@@ -50,7 +50,10 @@ def insert(
     dated: date | None,
     passages: Sequence[Passage],
 ) -> Letter:
-    """`file` is its digest, bytes and pages. A name that is taken gets a number: "scan (2).pdf"."""
+    """Store a letter with its passages. `file` is its digest, size in bytes and page count.
+
+    A name that is taken gets a number: "scan (2).pdf".
+    """
     path, taken = PurePath(name), "SELECT 1 FROM letters WHERE name = ? COLLATE NOCASE"
     names = (f"{path.stem} ({n}){path.suffix}" if n > 1 else name for n in count(1))
     free = next(each for each in names if not connection.execute(taken, [each]).fetchone())
@@ -84,7 +87,7 @@ def having(connection: sqlite3.Connection, match: str) -> list[int]:
 
 
 def passages(connection: sqlite3.Connection, letter: int, model: str = "") -> list[Passage]:
-    """With their vectors, if this embedding model has made them."""
+    """A letter's passages, with their vectors if the embedding `model` made them."""
     found = connection.execute(
         "SELECT number, page, is_recognised, text, words, iif(embedded_by = ?, vector, NULL)"
         " FROM letter_passages JOIN letters ON id = letter WHERE letter = ? ORDER BY number",
@@ -112,7 +115,7 @@ def set_vectors(connection: sqlite3.Connection, letter: int, model: str, vectors
 def page_vectors(
     connection: sqlite3.Connection, model: str, letter: int | None = None
 ) -> Iterator[tuple[int, Vectors]]:
-    """Each page's letter, and the direction of its passages' sum."""
+    """Yield each page's letter id and the normalised sum of its passages' vectors."""
     found = connection.execute(
         "SELECT letter, page, vector FROM letters JOIN letter_passages ON id = letter"
         " WHERE embedded_by = ? AND id BETWEEN ? AND ? ORDER BY letter, number",

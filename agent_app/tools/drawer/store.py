@@ -100,7 +100,10 @@ class Drawer:
     async def search(
         self, question: str, language: str = "en", among: Sequence[int] = (), most: int = _BY_WORDS
     ) -> list[Hit]:
-        """The likeliest letters, or those that it is `among`, best first. Some may not answer."""
+        """The best matching letters, best first; only those in `among`, if that is given.
+
+        Not every hit answers the question.
+        """
         asked = await asyncio.to_thread(read_question, question)
         vector = await self.meaning.of(question)
         near = self.meaning.nearest(vector, _BY_MEANING)

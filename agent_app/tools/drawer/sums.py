@@ -28,7 +28,7 @@ class Addend(NamedTuple):
 
 
 async def addends(drawer: Drawer, question: str, language: str) -> list[Addend]:
-    """One for each thing of "A and B together", or else for each letter about the one thing.
+    """The amounts to add: one for each thing in "A and B together", or one for each letter.
 
     In a period, all of each thing's letters count. Empty unless a sum of several amounts is asked
     for, and each is found. Raises ToolRefused for too many.
@@ -79,7 +79,7 @@ def _alike(hits: Sequence[Hit]) -> list[Hit]:
 
 
 def _addend(hit: Hit, asked: Asked) -> Addend | None:
-    """The best passage's amount. Of several, the one after the most words of the question."""
+    """The amount in the best passage that has one. Of several, the best labelled one is taken."""
     for passage in hit.ranked:
         if amounts := amounts_in(passage.text):
             starts = [0, *(each.at for each in amounts)]

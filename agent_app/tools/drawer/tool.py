@@ -144,6 +144,6 @@ def _listing(letters: Sequence[Letter], language: str) -> str:
 
 
 def _require_owner(caller: Caller) -> None:
-    """The gate has checked the role. A room may have that role, but anyone can speak in it."""
+    """Refuse a room. The gate allows its operator role, but anyone can speak in a room."""
     if not caller.is_owner:
         raise localized(ToolRefused, "drawer-not-in-rooms")

@@ -24,7 +24,10 @@ _INSIDE, _SHORTEST_PART = 5, 3
 
 @dataclass(frozen=True)
 class Term:
-    """A word of a question. A compound `has_parts`, which are terms too, and name it as `whole`."""
+    """A word of a question.
+
+    A compound's parts are terms too, with the compound as their `whole`.
+    """
 
     word: str
     synonyms: tuple[str, ...] = ()
@@ -71,7 +74,7 @@ class Asked:
         return [each for each in self.terms if each.is_subject]
 
     def may_lack(self, term: Term) -> bool:
-        """Whether it is a verb, which a letter can answer without."""
+        """Whether the term is a verb, which a letter need not contain to answer."""
         is_noun = any(term.word in each for each in self.things.values())
         return not is_noun and bool(pattern("verb").fullmatch(term.word))
 
@@ -99,7 +102,7 @@ def has(name: str, text: str) -> bool:
 
 @lru_cache(maxsize=64)
 def read_question(text: str) -> Asked:
-    """The first call blocks."""
+    """Parse a question into its terms and the kinds of value it asks for. The first call blocks."""
     words = searchable(text)
     kinds = [kind for kind in _file()["asks"] if pattern(kind, "asks").search(words)]
     said = [w[:_LONGEST_WORD] for w in words.split() if w not in _listed("idle") and w[1:]]
@@ -108,7 +111,10 @@ def read_question(text: str) -> Asked:
 
 
 def _things(text: str) -> Iterator[tuple[str, frozenset[str]]]:
-    """After an article, the first word tells which thing is meant: "my driving licence"."""
+    """Yield the things that a question names after an article, each with its identifying words.
+
+    The first word decides which thing is meant: "driving" in "my driving licence".
+    """
     words = [(each, searchable(each).strip()) for each in _WORD.findall(text)]
     light = _listed("weak") | _listed("idle")
     for at, (_, word) in enumerate(words):
@@ -124,7 +130,10 @@ def _things(text: str) -> Iterator[tuple[str, frozenset[str]]]:
 
 
 def _wanted(kinds: list[str], words: str) -> tuple[str, ...]:
-    """Its question word decides: "how much is the phone bill" asks for no phone number."""
+    """The kinds of value that a question asks for.
+
+    The question word decides: "how much is the phone bill" does not ask for a phone number.
+    """
     found = {kind: hit for kind in kinds if (hit := pattern(kind, "asks").search(words))}
     if not found:
         return ()

@@ -77,14 +77,14 @@ async def answer(consent: Consent, web: UseWeb, by: Requester, request: Request)
 
 
 def note_sign_in(web: Web) -> None:
-    """The screen's links are no longer free. Raises OSError."""
+    """Record a sign-in, after which the screen must ask before it gets a link. Raises OSError."""
     stored = console_link.read(web.services.settings.home)
     if stored is None or stored.phase == "free":
         console_link.write(web.services.settings.home, ConsoleLink())
 
 
 async def _begin_delay(web: Web, asked: ConsoleLink) -> None:
-    """If the API is unreachable, the screen asks again."""
+    """Notify the operators, and start the delay. If that fails, the screen will ask again."""
     delay = web.services.settings.scaled_wait(DELAY_SECONDS)
     with suppress(MusterError):
         await _notify(web, asked, "asked", minutes=round(delay / timedelta(minutes=1)))
@@ -109,7 +109,10 @@ def _read(web: Web) -> ConsoleLink:
 
 
 def _is_in_use(web: Web) -> bool:
-    """For a home without a record, as up to 0.7.0. Its owner may use only the shell."""
+    """Guess whether a home without a console record, as up to 0.7.0, is already in use.
+
+    The age of its key counts too, because the owner may use only the command line.
+    """
     if not web.sign_ins.is_empty or any(key.revocable for key in web.keys.listing()):
         return True
     own_key = web.services.settings.chat_key_file

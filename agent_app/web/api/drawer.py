@@ -19,7 +19,7 @@ Language = Annotated[str, Query(max_length=10)]
 
 
 async def _not_for_rooms(key: UseKey) -> None:
-    """A room that may approve has an operator's role."""
+    """Refuse a room's key, which has an operator's role if the room may approve."""
     if room_of(key):
         raise Forbidden(translate("drawer-not-in-rooms", "en"))
 

@@ -1,1 +1,1 @@
-"""What the previews of applications' changes look at and say."""
+"""The checks and texts of the previews of changes to applications."""

@@ -22,7 +22,7 @@ from standalone.base.errors import BackupFailed
 
 
 def decide(cluster: Cluster, application: Application, machine: Machine, set_up: SetUp) -> Decision:
-    """For the folders that nobody has decided on. Raises MusterError."""
+    """Decide which of an application's undecided folders join its backup. Raises MusterError."""
     settings = cluster.settings
     if not (paths := backup_choices.undecided(application.config)):
         return Decision()
@@ -37,7 +37,7 @@ def decide(cluster: Cluster, application: Application, machine: Machine, set_up:
 
 
 def _room(cluster: Cluster, set_up: SetUp) -> int | None:
-    """The free bytes of the fullest repository; None if no repository's are known."""
+    """The free bytes of the fullest repository; None if no free space is known."""
     free = [_free_on(cluster.named(x)) for x in (set_up.backup_on, set_up.copy_on) if x]
     if not free:
         with suppress(BackupFailed):

@@ -1,1 +1,1 @@
-"""What the previews of restores and moves look at and say."""
+"""The checks and texts of the previews of restores and moves."""

@@ -1,1 +1,1 @@
-"""What the previews of Muster's own changes look at and say."""
+"""The checks and texts of the previews of changes to Muster itself."""

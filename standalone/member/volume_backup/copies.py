@@ -65,7 +65,7 @@ def mounting(root: str, paths: Collection[str], folder: Path) -> list[str]:
 
 
 def _can_stand_in(tree: Tree, path: str, found: list[os.stat_result]) -> bool:
-    """A copy would lose a hard link, and would hold what the backup leaves out."""
+    """Whether a copy can replace the path: a file or folder with no hard links or exclusions."""
     is_mountable = stat.S_ISREG(found[0].st_mode) or stat.S_ISDIR(found[0].st_mode)
     has_links = any(each.st_nlink > 1 and not stat.S_ISDIR(each.st_mode) for each in found)
     has_gaps = any(_is_in(each, [path]) for each in (*tree.excluded, *tree.hollow))

@@ -39,7 +39,7 @@ async def tamper(room: Room, approval_id: str, **values: Any) -> None:
     await room.store.run(lambda c: c.execute(query, values | {"id": approval_id}))
 
 
-def test_an_approved_call_runs_and_its_outcome_is_told(tmp_path):
+def test_an_approved_call_runs_and_its_outcome_is_reported(tmp_path):
     """OPEN, APPROVED, RUNNING, DONE, each told as a signal, and the end in the conversation."""
 
     async def work(room: Room, calls: Calls) -> None:
@@ -64,7 +64,7 @@ def test_an_approved_call_runs_and_its_outcome_is_told(tmp_path):
 
 
 def test_a_denied_call_never_runs(tmp_path):
-    """A denial is final and told."""
+    """A denial is final, and is reported."""
 
     async def work(room: Room, calls: Calls) -> None:
         approval = await room.asked("write", LAB)
@@ -82,7 +82,7 @@ def test_a_denied_call_never_runs(tmp_path):
 
 
 def test_time_out_is_a_denial(tmp_path):
-    """What nobody decided in time is closed by itself, told, and never runs."""
+    """An undecided approval expires by itself, is reported, and never runs."""
 
     async def work(room: Room, calls: Calls) -> None:
         approval = await room.asked("write", LAB)
@@ -128,7 +128,7 @@ def test_expiry_is_judged_when_it_is_decided(tmp_path):
     ],
     ids=["arguments", "order", "no-json", "no-object", "tool", "digest"],
 )
-def test_what_was_changed_after_the_asking_is_void(tmp_path, when, change):
+def test_an_approval_whose_row_was_changed_is_void(tmp_path, when, change):
     """A row that is not what was asked never runs, whether changed before or after approval."""
 
     async def work(room: Room, calls: Calls) -> None:
@@ -183,7 +183,7 @@ def test_voice_approves_a_write_but_nothing_destructive(tmp_path):
 
 
 def test_another_digest_than_the_one_shown_is_refused(tmp_path):
-    """Who saw something else approves nothing."""
+    """An approval is valid only for the digest that the owner was shown."""
 
     async def work(room: Room, calls: Calls) -> None:
         approval = await room.asked("write", LAB)
@@ -196,7 +196,7 @@ def test_another_digest_than_the_one_shown_is_refused(tmp_path):
     with_writer(tmp_path, work)
 
 
-def test_twenty_who_approve_at_once_run_it_once(tmp_path):
+def test_twenty_simultaneous_approvals_run_the_call_once(tmp_path):
     """One of them decides, the others learn that it is decided; the call is made once."""
 
     async def work(room: Room, calls: Calls) -> None:
@@ -220,7 +220,7 @@ def test_twenty_who_approve_at_once_run_it_once(tmp_path):
 
 
 def test_of_many_claims_one_is_granted(tmp_path):
-    """Whoever would run an approved call at the same time: one does."""
+    """Of several simultaneous attempts to run an approved call, exactly one succeeds."""
 
     async def work(room: Room, calls: Calls) -> None:
         approval = await room.asked("write", LAB)
@@ -268,7 +268,7 @@ async def _prepared(room: Room, approval_id: str) -> bool:
 
 
 @pytest.mark.parametrize("end", ["denied", "expired", "stopped"])
-def test_nobody_goes_on_looking_for_what_is_decided(tmp_path, end):
+def test_a_preview_is_cancelled_when_its_approval_ends(tmp_path, end):
     """The making of a preview ends with its question, and the next one is made as ever."""
     begun, ended, clock = asyncio.Event(), asyncio.Event(), Clock()
 
@@ -305,7 +305,7 @@ def test_nobody_goes_on_looking_for_what_is_decided(tmp_path, end):
 
 
 def test_a_preview_that_fails_says_so_and_leaves_the_decision(tmp_path):
-    """The owner sees why there is none."""
+    """The approval says why it has no preview, and can still be decided."""
 
     async def preview(given: Any) -> str:
         raise RuntimeError("no")
@@ -320,7 +320,7 @@ def test_a_preview_that_fails_says_so_and_leaves_the_decision(tmp_path):
     asyncio.run(go())
 
 
-def test_what_looks_secret_leaves_the_row_with_its_end(tmp_path):
+def test_secret_arguments_are_masked_once_the_approval_ends(tmp_path):
     """A password in the arguments is kept while the call may run, and masked from then on."""
 
     async def work(room: Room, calls: Calls) -> None:
@@ -335,7 +335,7 @@ def test_what_looks_secret_leaves_the_row_with_its_end(tmp_path):
     with_writer(tmp_path, work)
 
 
-def test_a_questions_life_begins_with_its_preview(tmp_path):
+def test_an_approvals_timeout_starts_with_its_preview(tmp_path):
     """However short it is, what nobody could decide yet has not run out."""
     released = asyncio.Event()
 
@@ -368,7 +368,7 @@ def test_a_questions_life_begins_with_its_preview(tmp_path):
 
 
 def test_approvals_of_long_ago_are_forgotten(tmp_path):
-    """But for one whose outcome nobody was told of."""
+    """An old approval is kept only if its outcome has not been reported yet."""
     clock = Clock()
 
     async def work(room: Room, calls: Calls) -> None:

@@ -22,7 +22,7 @@ suppress_warnings = ["misc.highlighting_failure"]
 html_theme = "furo"
 html_copy_source = html_show_copyright = html_use_index = False
 
-_ENTRY = re.compile(r"^- \[(.+)\]\((.+)\.md\)$", re.MULTILINE)
+_ENTRY = re.compile(r"^- \[([^]]+)\]\(([^)]+)\.md\)", re.MULTILINE)
 
 
 def setup(app: Sphinx) -> None:

@@ -25,7 +25,7 @@ def create_cluster(run: Run) -> None:
 
 
 def set_up_backups(run: Run, backup_on: str, copy_on: str | None) -> None:
-    """A repository that the owner has chosen since the approval stays."""
+    """Set up the approved backups, unless the owner has chosen another repository since."""
     settings, keeper = run.settings, Cluster(run.settings, run.records.fleet()).machine(backup_on)
     if not (lacks_place(settings) or is_on(repository_of(settings), keeper)):
         return

@@ -13,7 +13,10 @@ _NEVER_IGNORED = ("muster.toml", "policy.yaml", "operations")
 
 
 def prepare(arguments: Sequence[str] = ()) -> None:
-    """Does nothing for a command with another site. Raises SetupFailed or OSError."""
+    """Create the clone's site folder, unless the command uses another site.
+
+    Raises SetupFailed or OSError.
+    """
     if IS_INSTALLED or (os.path.lexists(OWN_SITE) and not _is_left_to_do()):
         return
     # An update may still go back, to a version that reads the files where they are.

@@ -257,7 +257,7 @@ def _with_items(request: Request, tool: str, name: str | None) -> Reading | None
 
 
 def _with_commas(request: Request) -> str:
-    """Dictation has no commas in "eggs milk and tea". A name such as "milk chocolate" stays."""
+    """Insert the commas that dictation omits: in "eggs milk and tea", not in "milk chocolate"."""
     sentence, said = request.sentence, request.value
     known = [item.text for items in request.situation.lists.values() for item in items]
     if not request.inside or any(is_same(said, text) for text in known):

@@ -32,7 +32,7 @@ class Answers:
         return translate(key, self.language, **values)
 
     def about(self, key: str, reminder: Reminder, rings: Sequence[datetime] = ()) -> str:
-        """A message with `what` it is, `when` it rings, its `line`, what is `left`, or `rings`."""
+        """Translate `key` with the values `what`, `when`, `line`, `left` and `rings`."""
         shown, now, language = for_chat(reminder), self.now, self.language
         return self.say(
             key,

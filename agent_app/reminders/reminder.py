@@ -110,7 +110,7 @@ def placed(at: datetime, now: datetime) -> datetime:
 
 
 def as_local(at: datetime, now: datetime) -> datetime:
-    """Without a zone, unless the clock shows that time twice and this is the second."""
+    """The naive local time, or UTC for the second occurrence of a time that DST repeats."""
     local = at.astimezone(now.tzinfo)
     return at.astimezone(UTC) if local.fold else local.replace(tzinfo=None)
 

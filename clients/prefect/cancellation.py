@@ -35,7 +35,7 @@ class Cancellation(Frozen):
 
     @property
     def waits_for(self) -> tuple[str, ...]:
-        """The machines that a cancellation would wait for now. A second one waits for none."""
+        """The machines that a cancellation would wait for; none if one is already requested."""
         return () if self.is_requested else self.finishing
 
 

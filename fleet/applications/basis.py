@@ -90,7 +90,7 @@ def admitted(
 
 
 def _choices_in(record: Record) -> object:
-    """Without what only shows how far a deployment has come."""
+    """The parts of a record that a preview depends on, without a deployment's progress."""
     present, way = record.present, record.way_back
     return present.file.digest, present.images, way and way.backup, record.is_removed
 

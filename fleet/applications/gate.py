@@ -23,7 +23,10 @@ def closed(text: str, application: Application, record: Record | None) -> Closed
 
 
 def _starts_with_example(application: Application, record: Record | None) -> bool:
-    """Also true if the example password is the owner's answer to a failed first deployment."""
+    """Whether an example password first appears before the application was ever healthy.
+
+    That includes an owner who adds it to fix a failed first deployment.
+    """
     if record and (record.present.was_healthy or record.way_back):
         return False
     had_one = record and has_example_password(record.present.application.config)

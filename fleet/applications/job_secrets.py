@@ -12,9 +12,9 @@ from standalone.base.redaction import MASK
 
 
 def read(home: Path, job: str) -> Secrets:
-    """Raises DamagedFile, so that no new password replaces one that is in use.
+    """A job's stored secrets. Raises DamagedFile, so that no new password replaces one in use.
 
-    An application's record also has its secrets, so there the damage is only logged.
+    An application's record also has its secrets, so for an application the damage is only logged.
     """
     try:
         return read_json(home, _path(home, job), Secrets) or Secrets()
@@ -26,7 +26,7 @@ def read(home: Path, job: str) -> Secrets:
 
 
 def keep(home: Path, job: str, secrets: Secrets) -> None:
-    """Record the secrets of the deployed version. Earlier texts stay hidden."""
+    """Record the secrets of the deployed version. Earlier secrets stay masked."""
     if texts := read(home, job).then(secrets).texts:
         path = _path(home, job)
         path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
@@ -34,12 +34,12 @@ def keep(home: Path, job: str, secrets: Secrets) -> None:
 
 
 def hide(home: Path, job: str, secrets: Secrets) -> None:
-    """Hide the secrets of a version that may yet be rolled back; the kept values stay."""
+    """Mask the secrets of a version that may yet be rolled back, without changing stored values."""
     keep(home, job, Secrets(values=read(home, job).values, texts=secrets.texts))
 
 
 def hide_in_output(home: Path, text: str) -> str:
-    """Mask all jobs' secrets in what a job has printed; all of it while some are unreadable."""
+    """Mask all jobs' secrets in a job's output, or the whole output if some are unreadable."""
     try:
         return _hider_of_all(home, changed_at(home))(text)
     except DamagedFile as error:

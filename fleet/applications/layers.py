@@ -24,12 +24,15 @@ def of(home: Path, name: str) -> tuple[Database, ...]:
 
 
 def shown(found: Iterable[Database], services: Collection[str] | None = None) -> tuple[str, ...]:
-    """Those of these services, or of all."""
+    """The descriptions of the databases of these services, or of all services."""
     return tuple(str(each) for each in found if services is None or each.service in services)
 
 
 def lost_by(found: Iterable[Database], old: Application, new: Application) -> tuple[str, ...]:
-    """Those that deploying `new` deletes. The runner copies one into a new mount at it. Pure."""
+    """The databases that deploying `new` would delete. Pure.
+
+    A database under a new mount survives, because the runner copies it there.
+    """
     own = [x for x in privileges.mounts(new.config) if x.is_backed_up and not x.is_joined]
 
     def is_copied(database: Database) -> bool:
@@ -54,7 +57,7 @@ def _recreated(old: Application, new: Application) -> set[str]:
 
 
 def findings(settings: Settings) -> Iterator[Finding]:
-    """One for each application with such a database."""
+    """Yield a finding for each application that keeps a database in a container's layer."""
     known = by_application(settings.home)
     try:
         placed = volumes.read(settings).volumes if any(known.values()) else ()

@@ -1,4 +1,4 @@
-"""Which of the machine's folders join an application's backup without being asked for. Pure."""
+"""Which of the machine's folders are added to an application's backup by default. Pure."""
 
 import re
 from collections.abc import Collection, Mapping, Sequence
@@ -40,7 +40,10 @@ class Found(NamedTuple):
 
 
 class Decision(NamedTuple):
-    """`notes` name what cannot join. The owner must answer the `questions`, which are by path."""
+    """The folders `joining` the backup, and `notes` on those that cannot.
+
+    The owner must answer the `questions`, which are keyed by path.
+    """
 
     joining: Sequence[str] = ()
     notes: Sequence[Text] = ()
@@ -48,15 +51,16 @@ class Decision(NamedTuple):
 
 
 def parse(paths: Sequence[str], output: str) -> dict[str, Found]:
-    """Raises ValueError unless `PROBE` has answered for each path."""
+    """Parse the output of `PROBE`. Raises ValueError unless it has an answer for each path."""
     answers = (Found(kind, int(size)) for kind, size in _ANSWER.findall(output))
     return dict(zip(paths, answers, strict=True))
 
 
 def decide(found: Mapping[str, Found], reserved: Collection[str], free: int | None) -> Decision:
-    """`reserved` are the folders of other volumes and of backups. `free` is the repository's room.
+    """Decide which folders join the backup, smallest first.
 
-    Together, the folders may take half of that: their changes and the other volumes need the rest.
+    `reserved` are the folders of other volumes and of backups. `free` is the repository's free
+    space. The folders may take half of it; their changes and the other volumes need the rest.
     """
     room = (_ASSUMED_FREE_BYTES if free is None else free) // 2
     joining, notes, questions = list[str](), list[Text](), dict[str, Text]()

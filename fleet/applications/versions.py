@@ -32,7 +32,7 @@ class Journal(Frozen):
 
 
 def read(home: Path, present: records.Version) -> Sequence[Entry]:
-    """Oldest first. Without a journal, only the present version is known."""
+    """An application's versions, oldest first. Without a journal, only the present one is known."""
     if journal := read_or_warn(home, _path(home, present.application.name), Journal):
         return journal.entries
     at = datetime.fromtimestamp(present.revision / 1e9, UTC)  # a revision is a file's mtime
@@ -64,7 +64,7 @@ def forget(home: Path, name: str) -> None:
 
 
 def differences(old: records.Version, new: records.Version) -> Iterator[Text]:
-    """Pure."""
+    """Describe what changed between two versions. Pure."""
     before, after = old.application, new.application
     yield from changes.differences(before, after)
     edited = (path for path, data in after.files.items() if before.files.get(path) != data)

@@ -22,9 +22,9 @@ def read(settings: Settings) -> list[User]:
 
 
 def _as_surveyed(version: records.Version, volume: Volume, last: volume_status.Latest) -> User:
-    """The last backup has seen which joined paths are folders of the machine.
+    """An application's use of folders, corrected by the mounts that its last backup saw.
 
-    Another one is either new, or a move has put it into the volume.
+    A joined path that the backup did not see is either new, or was put into the volume by a move.
     """
     user = user_of(version.application, volume.machine)._replace(former=tuple(volume.former))
     unseen = [p for p in user.joined if not any(x.endswith(f"/{place_of(p)}") for x in last.mounts)]

@@ -35,7 +35,10 @@ class KitDownload(Frozen):
 
 
 def present_kit(settings: Settings) -> Repository:
-    """The kit of the repository in use, also of one that settings name. Raises BackupFailed."""
+    """The recovery kit of the repository in use, even one set in the settings.
+
+    Raises BackupFailed.
+    """
     repository, latest = repository_of(settings), status.read(settings.home)
     if repository.home_id or latest.repository is None:  # a new home's id is not stored yet
         return repository
@@ -43,14 +46,14 @@ def present_kit(settings: Settings) -> Repository:
 
 
 def record(home: Path, kit: Repository, by: str) -> None:
-    """Note that the owner has this kit, also in a home that is not in place yet."""
+    """Record that the owner has a copy of this kit. `home` need not be in its final place yet."""
     opens = tuple(map(_access, kit.both))
     held = KitDownload(at=datetime.now(UTC), by=by, digest=_digest(kit), opens=opens)
     atomic_write(home / _FILE, held.model_dump_json(indent=2) + "\n", 0o600)
 
 
 def opened(home: Path, kit: Repository) -> list[Repository]:
-    """Those of the kit's repositories that the owner's copy opens too."""
+    """The kit's repositories that the owner's copy of the kit also opens."""
     if (held := _read(home)) is None:
         return []
     if held.digest == _digest(kit):
@@ -61,24 +64,27 @@ def opened(home: Path, kit: Repository) -> list[Repository]:
 
 
 def is_missing(home: Path, kit: Repository) -> bool:
-    """Whether the owner cannot open some repository. The local one dies with the home anyway."""
+    """Whether some repository cannot be opened with the owner's copy of the kit.
+
+    The local repository does not count, since it is lost with the home anyway.
+    """
     known = opened(home, kit)
     return any(not each.is_own and each not in known for each in kit.both)
 
 
 def kept_at(home: Path, kit: Repository) -> datetime | None:
-    """Since when the owner has a copy that is still good."""
+    """When the owner took the kit; None if there is no copy or it is out of date."""
     held = _read(home)
     return held.at if held and opened(home, kit) and not is_missing(home, kit) else None
 
 
 def is_due(settings: Settings) -> bool:
-    """Whether a set-up still lacks its last step. Raises BackupFailed."""
+    """Whether backups are set up, but the owner still has to copy the kit. Raises BackupFailed."""
     return is_configured(settings) and is_missing(settings.home, repository_of(settings))
 
 
 def reminder(settings: Settings) -> str:
-    """The last words of a set-up; empty if the owner has the kit."""
+    """The reminder to copy the kit that ends a set-up; empty if the owner has the kit."""
     with suppress(BackupFailed):  # a damaged kit has its own condition, and fails no deployment
         if is_due(settings):
             return Text("kit-last-step", standby=standby_report.has_copy(settings)).to("en")
@@ -94,7 +100,10 @@ def _digest(kit: Repository) -> str:
 
 
 def _access(repository: Repository) -> str:
-    """Identifies what opens one repository. A restore finds a machine's new address by itself."""
+    """A digest of a repository's address and credentials.
+
+    The SFTP host is left out, because a restore finds a machine's new address by itself.
+    """
     login = repository.sftp and repository.sftp.model_dump(exclude={"host"})
     parts = [repository.address, repository.password, repository.environment, login]
     return hashlib.sha256(json.dumps(parts, sort_keys=True).encode()).hexdigest()

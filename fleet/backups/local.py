@@ -25,7 +25,10 @@ def is_standard() -> bool:
 
 
 def folder_of(home_id: str) -> Path:
-    """Outside of the home, so that it outlives that."""
+    """The local repository's folder.
+
+    It is outside the home, so that it survives the home's loss.
+    """
     usual = users_folder(os.environ, "XDG_DATA_HOME", ".local/share") / "backups"
     return (control_node.BACKUPS.resolve() if is_standard() else usual) / f"{_PREFIX}{home_id}"
 
@@ -48,9 +51,10 @@ def lacks_place(settings: Settings) -> bool:
 
 
 def has_room(repository: Repository, size: int = 0) -> bool:
-    """False if that many bytes would make the local repository crowd the system off its disk.
+    """Whether `size` more bytes would leave the system enough room on the local repository's disk.
 
-    The repository may be a volume's. Any other than the local one may fill its disk.
+    Always true for other repositories, which may fill their disks. The repository may be a
+    volume's.
     """
     folder = repository.folder
     if folder and f"{_PREFIX}{repository.home_id}" in folder.parts:

@@ -166,7 +166,7 @@ class _Records:
 
 
 def surviving(settings: Settings, fleet: Sequence[Machine]) -> list[Repository]:
-    """The repositories that count: their machine is alive, and their disk is there."""
+    """The repositories whose machine is alive and whose disk is present."""
     return [each for each in repositories(settings) if places.is_there(settings, each, fleet)]
 
 

@@ -24,7 +24,7 @@ _LOST_MOUNT = frozenset({"filesystem_missing", "filesystem_unusable"})
 
 
 def is_own(machine: Machine | None) -> bool:
-    """Whether it holds Muster's home."""
+    """Whether the machine holds Muster's home."""
     return machine is None or is_this_computer(machine)
 
 
@@ -40,7 +40,10 @@ def disk_of(machine: Machine | None, path: str) -> str:
 
 
 def _by_readings(filesystems: Sequence[Filesystem], path: str) -> str:
-    """Readings do not show the disks below LVM or RAID, so those count as the system's. Pure."""
+    """The disk of a path, by a machine's reported file systems. Pure.
+
+    Readings do not show the disks below LVM or RAID, so those count as the system disk.
+    """
     disks = {x.mount: found[1] for x in filesystems if (found := _WHOLE_DISK.fullmatch(x.device))}
     around = (x.mount for x in filesystems if PurePosixPath(path).is_relative_to(x.mount))
     mount = max(around, key=len, default=SYSTEM)
@@ -54,7 +57,7 @@ def is_held_by(repository: Repository, machine: Machine | None) -> bool:
 
 
 def disk_of_repository(repository: Repository, machine: Machine | None) -> str | None:
-    """Its disk in the machine that holds it; None for a server that the owner runs there."""
+    """The disk that holds a repository; None if it is behind a server that the owner runs."""
     if repository.folder:
         return disk_of(machine, str(repository.folder))
     if repository.sftp:
@@ -96,7 +99,10 @@ def known_fleet(settings: Settings) -> list[Machine]:
 
 
 def _is_dead(settings: Settings, machine: Machine) -> bool:
-    """One that Muster has switched off is not. Without new checks, the last one counts."""
+    """Whether a machine is dead. One that Muster has switched off is not.
+
+    Without recent health checks, the last one counts.
+    """
     health = machine.health
     if health.status == "online":
         return False

@@ -1,1 +1,1 @@
-"""What knows no subject: texts, times, files, processes, sockets and web servers."""
+"""Subject-independent helpers: texts, times, files, processes, sockets and web servers."""

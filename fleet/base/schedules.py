@@ -104,7 +104,10 @@ def describe_when(when: When, language: str) -> str:
 
 
 def _is_plain(cron: str) -> bool:
-    """Whether Prefect and cron agree on it. They can differ on steps, equal ends and two days."""
+    """Whether Prefect and cron read the expression alike.
+
+    They can differ on steps, on ranges with equal ends, and if both day fields are set.
+    """
     _, _, days, _, weekdays = cron.split()
     has_equal_ends = re.search(r"(?i)\b(\w+)-\1\b|\b(0|sun)-(0|7|sun)\b", cron)
     return "/" not in cron and "*" in {days, weekdays} and not has_equal_ends

@@ -12,7 +12,7 @@ from standalone.base.atomic_files import atomic_write
 
 
 def read(settings: Settings) -> list[str]:
-    """Their fingerprints. A damaged file approves none."""
+    """The fingerprints of the approved keys. A damaged file approves none."""
     path = _path(settings)
     if not path.exists() or warn_if_damaged(settings.home, path):
         return []

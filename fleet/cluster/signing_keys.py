@@ -53,7 +53,7 @@ def request_for_approval(unknown: Iterable[str]) -> str:
 
 
 def in_groups(fingerprint: str) -> str:
-    """As HashiCorp and gpg print it."""
+    """A fingerprint in groups of four characters, as HashiCorp and gpg print it."""
     return " ".join(re.findall("....", fingerprint))
 
 

@@ -1,4 +1,4 @@
-"""The wish for a backup at once, so that a revocation or a mute outlives the home's disk."""
+"""Requests an immediate backup, so that a revocation or a mute survives a disk failure."""
 
 from contextlib import suppress
 from datetime import UTC, datetime
@@ -10,7 +10,10 @@ _FILE = "backup-wanted"
 
 
 def ask(home: Path) -> None:
-    """Call it once the change is stored. If this fails, the next scheduled backup has it."""
+    """Request a backup, once the change is stored.
+
+    A failure is ignored, since the next scheduled backup includes the change.
+    """
     with suppress(OSError):
         (home / _FILE).touch()
 

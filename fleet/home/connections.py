@@ -44,13 +44,13 @@ def read_connections(settings: Settings, kind: str | None = None) -> list[Connec
 
 
 def store_connection(settings: Settings, new: Connection) -> None:
-    """Replaces the one of the same kind and name. Raises MusterError."""
+    """Store a connection, replacing any of the same kind and name. Raises MusterError."""
     with _changing(settings) as known:
         known[:] = [*(each for each in known if not each.is_called(new.kind, new.name)), new]
 
 
 def remove_connection(settings: Settings, kind: str, name: str) -> bool:
-    """Returns whether there was one. Raises MusterError."""
+    """Remove a connection, and return whether it existed. Raises MusterError."""
     with _changing(settings) as known:
         count = len(known)
         known[:] = [each for each in known if not each.is_called(kind, name)]

@@ -34,7 +34,7 @@ class ConsoleLink(Frozen):
         return self.phase in {"notifying", "waiting", "ready"}
 
     def at(self, now: datetime) -> ConsoleLink:
-        """What time has made of this state. Pure."""
+        """The state at `now`, after any phases that have expired. Pure."""
         if self.until is None or now < self.until:
             return self
         return self.allowed(self.until).at(now) if self.phase == "waiting" else ConsoleLink()
@@ -53,7 +53,11 @@ BEFORE_FIRST_SIGN_IN = ConsoleLink(phase="free", until=_NEVER)
 
 
 def after_restore(now: datetime, *, is_from_page: bool) -> ConsoleLink:
-    """A restore from the page signs out the operator who began it, so that one may come back."""
+    """The state after a restore.
+
+    A restore from the page signs out the operator who began it, so the screen gives links freely
+    for a while.
+    """
     if is_from_page:
         return ConsoleLink(phase="free", until=now + _FREE_AFTER_RESTORE)
     return ConsoleLink()
@@ -66,5 +70,5 @@ def read(home: Path) -> ConsoleLink | None:
 
 
 def write(home: Path, state: ConsoleLink) -> None:
-    """Raises OSError."""
+    """Store the state. Raises OSError."""
     atomic_write(home / "console.json", state.model_dump_json())

@@ -66,7 +66,7 @@ def name() -> str:
 
 
 def stamp() -> str:
-    """Changes with Muster's code, settings and policy, also at a rollback."""
+    """A digest that changes with Muster's code, settings and policy, also at a rollback."""
     files = (PRODUCT / ".checkout.tar", SETTINGS, SITE / "policy.yaml")
     seen = [str(file.stat().st_mtime_ns) for file in files if file.exists()]
     return hashlib.sha256(" ".join(seen).encode()).hexdigest()[:12]

@@ -19,6 +19,6 @@ class RoomRights(Frozen):
 
 
 def of_room(settings: Settings, name: str) -> RoomRights | None:
-    """Raises DamagedFile."""
+    """A room's rights; None for an unknown room. Raises DamagedFile."""
     stored = read_json(settings.home, settings.home / FILE, list[RoomRights])
     return next((room for room in stored or () if room.name == name), None)

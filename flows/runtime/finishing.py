@@ -25,7 +25,7 @@ _may_be_requested = Event()
 
 
 def begin(run: Run, machine: Machine) -> None:
-    """Let a cancellation wait for this machine until `end`. Stops the run if one came first."""
+    """Make any cancellation wait for this machine until `end`. Stops an already cancelled run."""
     if machine.id in _finishing:
         return
     _may_be_requested.set()
@@ -60,7 +60,7 @@ def is_requested(run: Run) -> bool:
 
 
 def stop_if_requested(run: Run, is_work_left: Callable[[], bool] = lambda: True) -> None:
-    """Carry out a waiting cancellation once all machines have finished, unless nothing is left."""
+    """If a cancellation is pending, wait for all machines, then cancel the run if work is left."""
     if not is_requested(run):
         return
     with _changed:

@@ -105,7 +105,7 @@ def with_entries(shipped: str, own: str) -> str:
 
 
 def _copy_to_site(product: Path) -> None:
-    """The site appears whole, with the journal of what is left to do."""
+    """Create the site atomically from the owner's files, with a journal of the remaining steps."""
     shipped = _shipped(product)
     names = [name for name in _AT_THE_TOP if os.path.lexists(product / name)]
     if shipped:
@@ -136,7 +136,7 @@ def _copy_to_site(product: Path) -> None:
 
 
 def _keep_target(product: Path, name: str, copy: Path, moved: Collection[str]) -> None:
-    """A relative link to something that does not move along becomes absolute."""
+    """Make a copied relative link absolute if its target does not move to the site."""
     if copy.is_symlink():
         target = Path(os.path.normpath((product / name).parent / copy.readlink()))
         if not any(target.is_relative_to(product / each) for each in moved):
@@ -145,7 +145,10 @@ def _keep_target(product: Path, name: str, copy: Path, moved: Collection[str]) -
 
 
 def _link_the_rest(clone: Path, new: Path, moved: Collection[str]) -> None:
-    """Other untracked files may be in use, so they stay. Playbooks and backups follow a link."""
+    """Link from the site to the other untracked files, which stay because they may be in use.
+
+    Playbooks and backups follow the links.
+    """
     if not _is_clone(clone):
         return
     # Not the owner's own patterns: those hide files such as a vault's password.
@@ -188,7 +191,7 @@ def _set_aside(original: Path, kept: Path, product: Path) -> None:
 
 
 def _check_out(clone: Path, name: str) -> None:
-    """Unlike git's own, this cannot leave an empty file."""
+    """Restore a file from HEAD. Unlike `git checkout`, an interruption leaves no empty file."""
     _write(clone / name, _ask(clone / ".git", "show", f"HEAD:{name}"), clone)
 
 
@@ -241,7 +244,10 @@ def _ask(data: Path, *words: str) -> bytes:
 
 
 def _is_clone(product: Path) -> bool:
-    """A linked work tree is a developer's, whose edits are meant for Muster."""
+    """Whether the product is an ordinary clone.
+
+    A linked work tree does not count: it is a developer's, whose edits are meant for Muster.
+    """
     return (product / ".git").is_dir() and bool(shutil.which("git"))
 
 
@@ -289,7 +295,10 @@ def _make_parents(copy: Path, original: Path, product: Path) -> None:
 
 
 def _give_to_owner(path: Path, product: Path) -> None:
-    """`sudo ./muster` must not leave root's files in a user's clone."""
+    """As root, give a path to the clone's owner.
+
+    `sudo ./muster` must not leave root's files in a user's clone.
+    """
     if os.geteuid() == 0:
         os.lchown(path, product.stat().st_uid, product.stat().st_gid)
 

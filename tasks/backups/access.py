@@ -60,7 +60,10 @@ def without_keys(settings: str, digests: set[str]) -> str:
 
 
 def _keep_later_key(path: Path, later: str) -> None:
-    """The key `owner` is revoked by deleting it, since Muster then makes a new one."""
+    """Replace a restored API key with its later value.
+
+    The key `owner` is revoked by deleting it, after which Muster makes a new one.
+    """
     if _API_KEY.fullmatch(later.strip()) and later != path.read_text(encoding="ascii"):
         atomic_write(path, later, 0o600)
 
@@ -76,9 +79,10 @@ _LIMITS: dict[Path, Callable[[Path, str], None]] = {
 
 
 def newest_access(restic: Restic, backup: Snapshot) -> dict[Path, str] | None:
-    """The files that grant access in the home's last backup; None if that is `backup`.
+    """The files that grant access in the home's newest backup; None if that is `backup`.
 
-    A backup may be chosen because the later ones are damaged, so unreadable ones are passed over.
+    Unreadable backups are skipped: `backup` may have been chosen because the later ones are
+    damaged.
     """
     own = [each for each in restic.snapshots() if each.home_id == backup.home_id]
     later = [each for each in own if each.time > backup.time and each.id != backup.id]

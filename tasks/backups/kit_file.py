@@ -26,7 +26,10 @@ def write_to(settings: Settings, kit: Repository, folder: Path) -> Path:
 
 
 def _refuse_own_disk(settings: Settings, kit: Repository, folder: Path) -> None:
-    """Beside the backups, the kit would give them to whoever takes that disk."""
+    """Refuse a folder on Muster's disk, or on one with backups.
+
+    The kit would be lost with the former, and would open the backups to whoever takes the latter.
+    """
     if not is_on_another_disk(folder, settings.home):
         cause = f"{folder} is not on another disk than Muster, so the kit would be lost with it."
         raise InvalidRequest(cause, remedy=_REMEDY)
@@ -36,7 +39,7 @@ def _refuse_own_disk(settings: Settings, kit: Repository, folder: Path) -> None:
 
 
 def _write(kit: Repository, file: Path) -> Path:
-    """Unlike `atomic_write`, it changes no mode: a stick's FAT would refuse that."""
+    """Write the kit atomically, without the chmod of `atomic_write`, which FAT would refuse."""
     present = Repository.from_file(file)
     if file.exists() and not (present and present.password == kit.password):
         raise InvalidRequest(f"{file} may open other backups, so it is kept.", remedy=_REMEDY)

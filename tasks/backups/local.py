@@ -39,7 +39,7 @@ def start(settings: Settings) -> None:
 
 
 def keep_up(settings: Settings, fleet: Sequence[Machine]) -> None:
-    """Make it the second repository if that is needed, and create it again if it is gone.
+    """Add the local repository as the second one if needed, and recreate it if it is gone.
 
     The caller holds the backup lock. Raises MusterError or OSError.
     """
@@ -64,7 +64,10 @@ def keep_up(settings: Settings, fleet: Sequence[Machine]) -> None:
 
 
 def recreate_if_gone(settings: Settings, fleet: Sequence[Machine]) -> None:
-    """After a move, the kit still names the former computer's. The caller holds the backup lock."""
+    """Recreate a missing local repository. The caller holds the backup lock.
+
+    After a move, the kit still names the former computer's folder.
+    """
     with suppress(MusterError, OSError):  # the backup that follows reports it
         own = (each.folder for each in repository_of(settings).both if each.is_own)
         if any(folder and not folder.exists() for folder in own):
@@ -96,7 +99,10 @@ def _holds_only_backups(settings: Settings, first: Repository, fleet: Sequence[M
 
 
 def _opened(settings: Settings, password: str, like: Repository | None = None) -> Repository:
-    """This computer's, which is not the kit's after a restore or a move."""
+    """This computer's local repository, created if necessary.
+
+    After a restore or a move, it differs from the one that the kit names.
+    """
     home_id = status.read(settings.home).home_id
     folder = local.folder_of(home_id)
     if earlier := Repository.from_file(folder / KIT):

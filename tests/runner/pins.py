@@ -34,7 +34,7 @@ def write_hashes() -> None:
 
 
 def _hashes(package: dict[str, Any]) -> list[str]:
-    """Of the wheels that Debian can install; of the sources if there is none."""
+    """The hash options for the wheels that Debian can install, or else for the source archive."""
     wheels = [each for each in package.get("wheels", ()) if _WHEEL.search(each["url"])]
     files = wheels or [package["sdist"]]
     return sorted(f"--hash=sha256:{each['hashes']['sha256']}" for each in files)

@@ -39,7 +39,7 @@ def at(name: str, day: date, clock: str) -> str:
 
 
 def after_the_change(days: int) -> date:
-    """Counted from the first Sunday, two weeks ahead or more, on which Berlin's clocks change."""
+    """The day `days` after Berlin's first clock change that is at least two weeks ahead."""
     noon = datetime.combine(datetime.now(BERLIN).date(), time(12), BERLIN)
     noons = (noon + timedelta(days=ahead) for ahead in count(14))
     change = next(each for each in noons if each.dst() != (each - timedelta(days=1)).dst())

@@ -17,7 +17,7 @@ _MOST_WORDS = 8
 
 
 def events_named(words: str, diary: Diary) -> list[Event]:
-    """Those whose title has each telling word, in some form or language. The earliest is first."""
+    """The events whose title has every significant word in some form or language, by start."""
     if asks_for_the_next(words):
         coming = diary.within(Period(diary.now, diary.now + FUTURE))
         return [each for each in coming if each.start >= diary.now]

@@ -73,7 +73,7 @@ def totals(found: Sequence[Addend]) -> dict[str, Decimal]:
 
 
 def _alike(hits: Sequence[Hit]) -> list[Hit]:
-    """Where the best letters' heads name the subject, the others only mention it."""
+    """The hits that match about as well as the best, unlike a passing mention of the subject."""
     close = (each for each in hits if each.score >= _ALIKE * hits[0].score)
     return [each for each in close if each.known >= hits[0].known and each.named >= hits[0].named]
 

@@ -21,17 +21,17 @@ from fleet.applications.compose.source import refusal
 
 
 def declined(config: Config) -> tuple[str, ...]:
-    """The machine's paths that the owner has left out, besides those with a label."""
+    """The machine's paths that the owner has excluded from the backup, other than by a label."""
     return tuple(config.get(DECLINED, ()))
 
 
 def by_default(config: Config) -> tuple[str, ...]:
-    """The joined paths that the owner has not asked for."""
+    """The paths that were added to the backup by default, without the owner asking."""
     return tuple(config.get(BY_DEFAULT, ()))
 
 
 def backed_up(config: Config) -> tuple[str, ...]:
-    """The paths that `--back-up` has joined."""
+    """The paths that `--back-up` has added to the backup."""
     return tuple(each for each in joined(config) if each not in by_default(config))
 
 
@@ -41,7 +41,7 @@ def skipped(config: Config) -> tuple[str, ...]:
 
 
 def undecided(config: Config) -> list[str]:
-    """The machine's folders that it writes, and that are neither in its backup nor left out."""
+    """The machine's folders that the application writes, but neither backs up nor excludes."""
     written = {each.source for each in mounts(config) if each.is_writable and not each.is_joined}
     unwanted = {*declined(config), *left_out.labelled_outside(config)}
     return _outermost((written & {*joinable(config)}) - unwanted)
@@ -90,7 +90,10 @@ def with_defaults(application: Application, paths: Collection[str]) -> Applicati
 
 
 def _with(application: Application, lists: dict[str, Collection[str]]) -> Application:
-    """Empty lists are left out, since any change of the config means a restart."""
+    """The application with these lists in its config.
+
+    Empty lists are omitted, since any change of the config causes a restart.
+    """
     config = {key: each for key, each in application.config.items() if key not in lists}
     config |= {key: sorted(each) for key, each in lists.items() if each}
     return application.model_copy(update={"config": config})

@@ -29,7 +29,10 @@ def confine(compose: Any, web: tuple[str, int] | None) -> None:
 
 
 def _on_loopback(ports: list[dict[str, Any]]) -> list[dict[str, Any]]:
-    """The ports that SSH can forward. The machine's own resolver may have port 53 there."""
+    """Bind the TCP ports to loopback, from where SSH can forward them.
+
+    Port 53 is dropped, because the machine's own resolver may use it there.
+    """
     found = {
         (port.get("published"), port["target"]): port | {"host_ip": "127.0.0.1"}
         for port in ports

@@ -41,7 +41,7 @@ def notes_of(file: JobFile, domain: str | None, language: str, *, reveal: bool =
 
 
 def _in_containers(file: JobFile, app: Application, names: Collection[str]) -> dict[str, str]:
-    """The values of those of these variables that the file still uses.
+    """The containers' values for the variables in `names` that the file still uses.
 
     `--set SERVICE.VARIABLE` replaces a container's value without changing the file's variable.
     """

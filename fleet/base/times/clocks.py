@@ -12,7 +12,7 @@ _PAST_MIDNIGHT = frozenset({"evening", "overnight"})
 
 
 class Hours(Enum):
-    """What such an hour means if no part of the day is named."""
+    """How to read an hour without "am" or "pm" if no part of the day is named."""
 
     DAYTIME = auto()
     """The next one that the clock shows; on a named day, from 06:00 to 17:59."""
@@ -23,7 +23,7 @@ class Hours(Enum):
 
     @property
     def earliest(self) -> int | None:
-        """The minute at which its twelve hours begin."""
+        """The minute of the day at which this reading's twelve hours begin."""
         return {Hours.DAYTIME: 6 * HOUR, Hours.MORNING: HOUR}.get(self)
 
 
@@ -58,7 +58,10 @@ def at(day: date, minutes: int, zone: tzinfo | None = None) -> datetime:
 
 
 def _in_period(clock: Clock, period: str) -> int:
-    """Raises ValueError for "15:00 in the morning"."""
+    """A clock time in minutes, placed in a part of the day.
+
+    Raises ValueError for a contradiction such as "15:00 in the morning".
+    """
     first = PERIODS[period] * HOUR
     minutes = first + (clock.minutes - first) % DIAL
     if clock.is_exact and (minutes - clock.minutes) % DAY:
@@ -67,7 +70,10 @@ def _in_period(clock: Clock, period: str) -> int:
 
 
 def _one_period(periods: list[str]) -> str:
-    """In "tonight at 1 in the morning", the night says which day is meant."""
+    """Merge several parts of the day into one. Raises ValueError if they conflict.
+
+    In "tonight at 1 in the morning", "tonight" says which day is meant.
+    """
     if "overnight" in periods:
         return "overnight"
     if len({*periods} - {"night"}) > 1:

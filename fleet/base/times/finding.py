@@ -50,9 +50,9 @@ class Found:
 
 @dataclass(frozen=True)
 class _Run:
-    """Parts with only glue between them, from token `start` to just before `end`.
+    """Adjacent parts of a time, with only filler words between; tokens `start` to before `end`.
 
-    An aside tells what the text is about: "a table for Friday", "the Monday meeting".
+    An aside describes the text instead of its time: "a table for Friday", "the Monday meeting".
     """
 
     start: int
@@ -147,7 +147,7 @@ class _Scan(Tokens):
                 yield token.start, token.end
 
     def _qualifiers(self, run: _Run) -> Iterator[Span]:
-        """What changes a run in a way that depends on its first or last part."""
+        """Yield the spans of neighbouring words that would change a run's meaning."""
         last, following = run.parts[-1], self.kind(run.end)
         is_relative = following in {"before", "after"} and last.said.has_day
         if is_relative or (last.kind == "exceptions" and following == "and"):
@@ -188,7 +188,7 @@ class _Scan(Tokens):
         return not is_next and self._is_a_noun(part)
 
     def _is_a_noun(self, part: Part) -> bool:
-        """Whether a part that is a time only after certain words lacks them."""
+        """Whether a part such as "sun" or a month's name lacks the words that make it a time."""
         before, token = self.kind(part.start - 1), self.tokens[part.start]
         is_led = before in {"", "on", "at", "this", "every", "for", "by"}
         match part.kind:
@@ -280,14 +280,14 @@ def _modifies(new: Said, said: Said, *, is_next: bool, is_first: bool) -> bool:
 
 
 def _is_brief(run: _Run) -> bool:
-    """Whether it is how long something takes, as in "to run for 30 minutes"."""
+    """Whether a run is how long an activity takes, as in "to run for 30 minutes"."""
     length = run.parts[0].said.lasting or run.parts[0].said.delay
     is_added = run.parts[0].said.is_added
     return run.is_length and not is_added and length is not None and bool(length.seconds)
 
 
 def _scan(sentence: str, language: str) -> _Scan:
-    """In the language that knows most of its words."""
+    """Scan a sentence in the language whose grammar covers most of it."""
 
     def known(scan: _Scan) -> tuple[int, bool]:
         spans = {(each.start, each.end) for each in scan.tokens if each.kind != UNKNOWN}

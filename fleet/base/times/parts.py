@@ -314,7 +314,7 @@ def _every(text: str) -> Said:
 
 
 def _length(text: str) -> Length:
-    """Raises ValueError unless the units get smaller, and for a part of a month."""
+    """Parse a length. Raises ValueError unless the units get smaller, or for part of a month."""
     amounts = [*map(_amount, re.findall(_AMOUNT, text) or [f"1 {text}"])]
     if rest := re.search(r"(hours|h|minutes) (\d\d) $", text):
         amounts.append((Fraction(rest[2]), "seconds" if rest[1] == "minutes" else "minutes"))

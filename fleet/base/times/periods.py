@@ -132,7 +132,7 @@ def stretches(said: Said, today: date, *, past: bool = False) -> Iterator[Days]:
 
 
 def _window(said: Said, today: date) -> Days | None:
-    """The days that a year, "tomorrow" or "next week" leaves."""
+    """The range of days that a year, "tomorrow" or "next week" limits a time to, if any."""
     if said.year:
         return Days(date(said.year, 1, 1), date(said.year, 12, 31))
     if said.around:
@@ -161,7 +161,10 @@ def _around(day: date, unit: str, number: int) -> Days:
 
 
 def _is_meant(said: Said, day: date) -> bool:
-    """Raises ValueError for "Monday the 5th" if the 5th is another day of the week."""
+    """Whether a day fits what was said.
+
+    Raises ValueError for "Monday the 5th" if the 5th is another day of the week.
+    """
     is_named = _is_named(said, day)
     is_dated = said.weekdays and (said.days or said.holiday)
     if is_dated and not is_named and _is_named(replace(said, weekdays=()), day):

@@ -1,6 +1,6 @@
-"""Puts a time that was said on the calendar. Pure.
+"""Resolves a parsed time to a date or a rule. Pure.
 
-A day without a time of day is asked about, never completed.
+A missing time of day is asked for, never guessed.
 """
 
 import re
@@ -103,12 +103,15 @@ def _moment(said: Said, now: datetime, hours: Hours) -> datetime:
 
 
 def _is_after(moment: datetime, now: datetime) -> bool:
-    """Compares in UTC: within one zone, Python compares what the clock shows."""
+    """Whether a moment is after `now`.
+
+    Compares in UTC: within one zone, Python compares what the clock shows.
+    """
     return moment.astimezone(UTC) > now
 
 
 def _changed(said: Said, now: datetime, old: datetime | Rule, hours: Hours) -> datetime | Rule:
-    """With "at 6" the days stay, and with "on Friday" the time of day."""
+    """Apply a new time to an old one: "at 6" keeps the days, and "on Friday" the time of day."""
     before = (next_ring(old, now) or now).astimezone(now.tzinfo)
     if said.is_length:
         return place(said, before if said.is_added else now)
@@ -132,7 +135,7 @@ def _changed(said: Said, now: datetime, old: datetime | Rule, hours: Hours) -> d
 def _at_another_time(
     said: Said, now: datetime, old: datetime | Rule, before: datetime, hours: Hours
 ) -> datetime | Rule:
-    """Of the two readings of "at 6", the one nearer to the old time counts."""
+    """Change only the time of day. "At 6" means am or pm, whichever is nearer to the old time."""
     if isinstance(old, Rule):
         before = before.astimezone(old.zone_at(now))
     nearest = min(max(before.hour * HOUR - DIAL // 2, 0), DIAL)

@@ -73,7 +73,7 @@ class Tokens:
         return None
 
     def _next(self, at: int, glue: frozenset[str] = GLUE - JOINTS) -> Part | None:
-        """The part at a token, or after the glue there."""
+        """The part at a token, or after the filler words there."""
         while not (part := self._plain(at)) and self.kind(at) in glue:
             at += 1
         return part
@@ -95,7 +95,7 @@ class Tokens:
         return Part("moment", at, end, said) if end > at else None
 
     def _bound(self, at: int, has_clock: bool) -> Part | None:
-        """As in "from tomorrow", "until 3 March" and "between 9 and 5"."""
+        """Read a start, an end or both: "from tomorrow", "until 3 March", "between 9 and 5"."""
         word = self.kind(at)
         if word not in _ENDS | _STARTS or not (first := self._moment(at + 1, has_clock)):
             return None
@@ -110,7 +110,7 @@ class Tokens:
         return Part("bound", at, last.end, Said(start=first.said, until=last.said))
 
     def _exceptions(self, at: int, has_clock: bool) -> Part | None:
-        """As in "but not on Saturdays and Sundays"."""
+        """Read exceptions, as in "but not on Saturdays and Sundays"."""
         end = at
         while self.kind(end) in _EXCEPTING:
             end += 1
@@ -159,7 +159,7 @@ def read_length(text: str, unit: str = "") -> timedelta | None:
 
 
 def _whole(tokens: Tokens) -> Said:
-    """Raises ValueError unless the tokens are one time."""
+    """Read all the tokens as one time. Raises ValueError if they are not one."""
     if "_" in tokens.kinds:
         raise ValueError("an unknown word")
     parts = [*tokens.parts()]

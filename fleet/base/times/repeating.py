@@ -1,4 +1,4 @@
-"""Makes a rule of a repetition that was said. Pure. Raises ValueError for what no rule can say."""
+"""Turns a parsed repetition into a rule. Pure. Raises ValueError if no rule can express it."""
 
 from dataclasses import replace
 from datetime import date, datetime, time, timedelta
@@ -40,7 +40,7 @@ def rule_of(said: Said, now: datetime, earliest: int | None) -> Rule:
 
 
 def begun(rule: Rule, now: datetime) -> Rule:
-    """With its next time as its start, from which an interval counts."""
+    """The rule with its start moved to its next ring, from which an interval counts."""
     first = next(replace(rule, until=None, skipped=()).rings(now + _SECOND), None)
     if first is None:
         raise ValueError("it never rings")
@@ -48,7 +48,7 @@ def begun(rule: Rule, now: datetime) -> Rule:
 
 
 def amended(rule: Rule, said: Said, now: datetime, earliest: int | None) -> Rule:
-    """With the exceptions and the end that were said."""
+    """The rule with the exceptions and the end that were said."""
     rule = _excepting(rule, said)
     for each in _dated(said.exceptions):
         rule = rule.skipping(_skipped(rule, each, now, earliest))
@@ -65,7 +65,7 @@ def amended(rule: Rule, said: Said, now: datetime, earliest: int | None) -> Rule
 
 
 def _with_bounds(said: Said) -> Said:
-    """In "every day next week" and "every day in March", the days are a start and an end."""
+    """Turn the span in "every day next week" or "every day in March" into a start and an end."""
     is_yearly = said.days or said.places or (said.every or "__")[1] == "years"
     months = () if is_yearly else said.months
     span = Said(ahead=said.ahead, around=said.around, months=months, year=said.year)
@@ -80,7 +80,7 @@ def _with_bounds(said: Said) -> Said:
 
 
 def _with_days(said: Said, today: date) -> Said:
-    """With the days of a weekend, of a holiday, or of the start if none are named."""
+    """Fill in the days: those of a weekend, of a holiday, or of the start if none are named."""
     if said.is_weekend:
         return replace(said, is_weekend=False, weekdays=(*said.weekdays, *WEEKEND))
     if said.holiday:
@@ -111,7 +111,7 @@ def _interval(said: Said) -> tuple[int, str]:
 
 
 def _start(said: Said, now: datetime, earliest: int | None) -> datetime:
-    """The earliest time at which it may ring."""
+    """The earliest time at which the rule may ring."""
     if said.start is None or not (said.start.has_day or said.start.delay):
         return at(now.date(), 0)
     if said.start.delay and said.start.delay.seconds:
@@ -127,7 +127,7 @@ def _keeps_to_the_clock(said: Said) -> bool:
 
 
 def _counted(said: Said, start: datetime, now: datetime, earliest: int | None) -> Rule:
-    """An interval in real time: from the time that was said, or else from now."""
+    """A rule that counts an interval in real time, from the time that was said or from now."""
     timed = said if said.clocks else said.start
     if said.shift or said.clocks[1:] or (said.periods and not said.clocks):
         raise ValueError("no single first time")
@@ -154,7 +154,7 @@ def _steps(said: Said, earliest: int | None) -> list[int]:
 
 
 def _at_times(rule: Rule, minutes: list[int], said: Said, interval: int) -> Rule:
-    """With its times of day. Midnight or a lead time may move them to another day."""
+    """The rule with its times of day. Midnight or a lead time may move them to another day."""
     shift = said.shift.fixed if said.shift else timedelta()
     if shift is None or shift.seconds % HOUR:
         raise ValueError("no fixed lead time")
@@ -176,7 +176,7 @@ def _dated(exceptions: tuple[Said, ...]) -> tuple[Said, ...]:
 
 
 def _excepting(rule: Rule, said: Said) -> Rule:
-    """Without the weekdays and the months that are excepted."""
+    """The rule without the excepted weekdays and months."""
     lasting = [each for each in said.exceptions if each not in _dated(said.exceptions)]
     weekdays = {day for each in lasting for day in (WEEKEND if each.is_weekend else each.weekdays)}
     months = {month for each in lasting for month in each.months}
@@ -204,7 +204,7 @@ def _skipped(rule: Rule, said: Said, now: datetime, earliest: int | None) -> lis
 
 
 def _end(said: Said, start: datetime, today: date, earliest: int | None) -> datetime:
-    """A day is included. "Until March" ends before March."""
+    """A rule's last moment. A named day is included, but "until March" ends before March."""
     if said.delay and said.delay.seconds:
         raise ValueError("no day")
     if not (said.has_day or said.delay):
@@ -219,7 +219,7 @@ def _end(said: Said, start: datetime, today: date, earliest: int | None) -> date
 
 
 def _ending(rule: Rule, end: datetime, now: datetime) -> Rule:
-    """Ends with the last time of that day, or else with the day before."""
+    """The rule ending with its last ring up to `end` on that day, or else with the day before."""
     times = [each for each in rule.times_on(end.date(), now) if each <= end]
     if end.time() == _LAST_SECOND:
         return replace(rule, until=end)

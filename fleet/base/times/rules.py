@@ -86,7 +86,7 @@ class Rule:
         return sorted({*takewhile(lambda ring: ring < end, rings)})
 
     def without(self, ring: datetime) -> Self:
-        """The same rule, but for one ring."""
+        """The same rule with one ring skipped."""
         found = takewhile(lambda each: each[1] <= ring.astimezone(UTC), self.rings(ring))
         return self.skipping(local for local, _ in found)
 
@@ -115,7 +115,7 @@ class Rule:
         return ZoneInfo(self.zone) if self.zone else now.tzinfo
 
     def is_waiting(self, now: datetime) -> bool:
-        """Whether its start keeps it from ringing as soon as it otherwise would."""
+        """Whether the rule's start delays its next ring."""
         today = now.astimezone(self.zone_at(now)).date()
         whole = replace(self, until=None, skipped=())
         early = datetime.combine(today - timedelta(days=abs(self.lead)), time())

@@ -23,7 +23,7 @@ class Length:
 
     @property
     def fixed(self) -> timedelta | None:
-        """None if it depends on the lengths of months."""
+        """The length as a timedelta; None if it includes months, whose lengths vary."""
         return None if self.months else timedelta(days=self.days, seconds=self.seconds)
 
     @property
@@ -150,7 +150,7 @@ class Said:
 
     @property
     def lacks_day(self) -> bool:
-        """As in "next week at 9" and "every month at 9"."""
+        """Whether the day is left open, as in "next week at 9" and "every month at 9"."""
         if not self.repeats:
             return self.has_day and not self.names_a_day
         if not self.every or self.every[1] == "days":

@@ -75,7 +75,7 @@ def _locale(language: str) -> Locale:
 
 @cache
 def _places() -> Mapping[str, Sequence[str]]:
-    """Later names replace earlier ones."""
+    """The zones of each place name. If two places share a name, the one added later wins."""
     named = [*(each for code in LANGUAGES for each in _regions(code))]
     named += [(zone, [zone]) for zone in _countries()]
     named += [(city_of(zone, code), [zone]) for code in LANGUAGES for zone in _countries()]

@@ -50,7 +50,7 @@ def inside(lab: ComposeLab, script: str) -> list[str]:
 
 
 def status(lab: ComposeLab) -> str:
-    """Its exit code is not 0 while anything needs the owner."""
+    """The output of `muster status`, whose exit code is not 0 while anything needs the owner."""
     with lab.stand.running("status") as output:
         return " ".join(output.read().split())
 

@@ -98,7 +98,7 @@ def test_the_plan_follows_a_series_across_the_change_of_the_clocks(home: Home) -
     assert ["- 16:00 to 17:00: Swimming"] == plan(15, "swimming")
 
 
-def test_nothing_waits_for_the_server(home: Home) -> None:
+def test_no_answer_waits_for_the_calendar_server(home: Home) -> None:
     calendars = Calendars(home.stage.services.settings)
     home.measure("warming up")
     home.measure("running")

@@ -62,7 +62,7 @@ class Home:
         return answer
 
     def milliseconds(self) -> float:
-        """The median of other commands."""
+        """The median time of commands that are not for Home Assistant."""
 
         def timed(text: str) -> float:
             began = time.perf_counter()
@@ -177,7 +177,7 @@ def test_the_owner_opens_the_garage_and_may_word_freely(home: Home) -> None:
     assert {"Garage Door", "Front Gate", "Front Door", "Kitchen Window"} == {*status.guarded}
 
 
-def test_the_fake_agrees_with_it(home: Home) -> None:
+def test_the_fake_agrees_with_the_real_home_assistant(home: Home) -> None:
     async def answers_of(url: str, token: str) -> list[object]:
         async with link.reached(link.connection_to(url, token), 60) as house:
             inventory = await house.inventory()
@@ -195,7 +195,7 @@ def test_the_fake_agrees_with_it(home: Home) -> None:
 
 
 def is_for_the_fleet(turn: Said, reply: Reply) -> bool:
-    """By its label, or by what Muster has made of it."""
+    """Whether a turn is for the fleet, by its label or by the calls that Muster made."""
     steps = [*turn.asks, *reply.changes, *reply.looks]
     steps += [s for each in turn.outcomes for s in (*(each.plan or ()), each.look) if s]
     has_facts = any(each.answer or each.shows for each in turn.outcomes)
@@ -203,7 +203,7 @@ def is_for_the_fleet(turn: Said, reply: Reply) -> bool:
 
 
 @pytest.mark.parametrize("path", [HELD_OUT_DIALOGUES, HELD_OUT_EVERYDAY], ids=lambda x: x.stem)
-def test_no_command_for_the_fleet_reaches_it(home: Home, path) -> None:
+def test_no_command_for_the_fleet_reaches_home_assistant(home: Home, path) -> None:
     """These sets must not be tuned on, so only counts are shown."""
     real, dialogues = HomeAssistant.recognise, read_dialogues(path)
     of_the_fleet = leaked = others = 0
@@ -228,7 +228,7 @@ def test_no_command_for_the_fleet_reaches_it(home: Home, path) -> None:
     assert 0 == leaked
 
 
-def test_other_commands_do_not_wait_for_it(home: Home) -> None:
+def test_other_commands_do_not_wait_for_home_assistant(home: Home) -> None:
     def measure(state: str) -> None:
         with patch.object(answers, "_answer", side_effect=AssertionError) as asked:
             show(f"other commands, {state}, in ms", home.milliseconds())

@@ -84,7 +84,7 @@ def test_an_edited_copy_of_a_stores_file_starts_closed_too(settings):
     assert set() == doors(own(settings, text))
 
 
-def test_an_example_password_that_mends_a_failed_first_deployment_closes_it(settings):
+def test_an_example_password_that_fixes_a_failed_first_deployment_closes_the_application(settings):
     deploy(settings, own(settings, SHOP.replace("k7Hq2", "''")))
     assert set() == doors(own(settings, EXAMPLE))
 

@@ -32,13 +32,13 @@ def home(house, request):  # noqa: F811
 
 
 @pytest.mark.parametrize("home", ["its own"], indirect=True)
-def test_a_rollback_keeps_its_new_files(home):
+def test_a_rollback_keeps_the_folders_new_files(home):
     home.scanner.go_back()
     assert ("old", BOTH) == ((home.top / "a/scanner/state").read_text(), home.sees("scanner"))
 
 
 @pytest.mark.parametrize("home", ["shared"], indirect=True)
-def test_only_its_own_path_restores_it(home, monkeypatch):
+def test_the_folder_is_restored_only_when_its_path_is_named(home, monkeypatch):
     monkeypatch.setattr(volume_paths, "is_missing", lambda *_: False)  # it needs SSH
     home.place("restore", "scanner")
     assert (["scanner"], BOTH) == (home.stopped, home.sees("scanner"))
@@ -48,7 +48,7 @@ def test_only_its_own_path_restores_it(home, monkeypatch):
 
 
 @pytest.mark.parametrize("home", ["its own"], indirect=True)
-def test_it_comes_back_on_another_machine(home):
+def test_the_folder_is_restored_on_another_machine(home):
     shutil.rmtree(home.top / "a")
     home.place("restore", "scanner", to="b")
     assert ["old.jpg"] == home.sees("scanner")

@@ -166,7 +166,7 @@ def test_a_removal_is_bound_to_its_preview_unless_it_is_scheduled(house, fake_li
     fake_lifecycle.assert_called_once()
 
 
-def test_a_change_during_the_look_outdates_the_preview(house, fake_lifecycle, monkeypatch):
+def test_a_change_while_the_preview_is_made_outdates_it(house, fake_lifecycle, monkeypatch):
     def compare(*_):
         record(house.settings, "letters", "a", pin="newer")
         return Comparison()

@@ -42,7 +42,10 @@ def home(tmp_path: Path, monkeypatch) -> Settings:
 
 @pytest.fixture
 def disk(home: Settings, tmp_path: Path) -> Iterator[Path]:
-    """That of the first repository, on the machine `shelf`. The second is the folder `roomy`."""
+    """The disk of the first repository, on the machine `shelf`.
+
+    The second is the folder `roomy`.
+    """
     with keeper(home, "shelf") as (first, found):
         create_cheap_repository(tmp_path / "roomy")
         setup.adopt(home, first)
@@ -55,7 +58,9 @@ def is_reported(home: Settings) -> bool:
     return full == status.read(home.home).failures.get("copy")
 
 
-def test_the_other_takes_the_backups_until_there_is_room_again(home, disk, tmp_path) -> None:
+def test_the_second_repository_takes_the_backups_until_there_is_room_again(
+    home, disk, tmp_path
+) -> None:
     assert save_volume(home, "notes").backup
     filler, roomy = fill(disk), str(tmp_path / "roomy")
     (tmp_path / "notes/note").write_bytes(os.urandom(2**16))

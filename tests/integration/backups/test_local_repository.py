@@ -81,7 +81,7 @@ def test_the_system_disk_gets_a_copy_of_what_shares_the_usb_disk(home, monkeypat
     assert "saved" == note_in(home, VolumeRepository.reachable(home))
 
 
-def test_copies_that_the_owner_has_ended_stay_ended(home) -> None:
+def test_a_second_repository_that_the_owner_removed_is_not_added_again(home) -> None:
     with keeper(home, "pc") as (on_pc, _):
         setup.adopt(home, on_pc)
         setup.adopt_second(home, None)
@@ -172,7 +172,7 @@ def test_after_a_move_a_change_needs_no_backup_of_the_home_first(home, tmp_path,
     assert save_volume(home, "notes").backup
 
 
-def test_it_leaves_the_system_a_tenth_of_its_disk(home, tmp_path) -> None:
+def test_the_local_repository_leaves_a_tenth_of_its_disk_free(home, tmp_path) -> None:
     add_pc(home)
     (tmp_path / "usb/notes/film").write_bytes(os.urandom(28 * 2**20))
     with small_disk(tmp_path / "system", "30m") as disk:

@@ -115,7 +115,7 @@ def access(settings: Settings) -> dict[str, object]:
     }
 
 
-def test_the_present_home_has_the_last_word(home, withdraw, restore_first):
+def test_a_restore_keeps_the_revocations_of_the_present_home(home, withdraw, restore_first):
     withdraw()
     owners_key = home.chat_key_file.read_text()
     restore_first()
@@ -123,7 +123,9 @@ def test_the_present_home_has_the_last_word(home, withdraw, restore_first):
     assert owners_key == home.chat_key_file.read_text()
 
 
-def test_after_a_dead_disk_the_newest_backup_has_it(home, withdraw, restore_first):
+def test_after_a_dead_disk_the_newest_backup_supplies_the_revocations(
+    home, withdraw, restore_first
+):
     withdraw()
     save(home, prunes=False)
     shutil.rmtree(home.home)
@@ -152,7 +154,7 @@ def test_a_rollback_signs_nobody_in_again_and_mutes_what_it_cannot_read(home, wi
     assert (["kitchen", "hall", "den"], ["laptop"]) == (access(home)["muted"], signed_in(home))
 
 
-def test_a_version_that_would_show_a_viewer_more_does_not_know_its_key(home, tmp_path):
+def test_an_older_version_ignores_a_key_whose_limits_it_would_not_enforce(home, tmp_path):
     packed = subprocess.check_output(["git", "-C", PRODUCT, "archive", "d33fccc1", "fleet"])
     subprocess.run(["tar", "-x", "-C", tmp_path], input=packed, check=True)
     script = (

@@ -15,7 +15,7 @@ from tests.conftest import free_port
 
 
 def mirror_with_tool(folder: Path) -> str:
-    """Returns the package's SHA-256."""
+    """Create a conda channel with one package, and return that package's SHA-256."""
     about = {"name": "tool", "version": "1", "build": "0", "build_number": 0, "subdir": "linux-64"}
     paths = {"paths_version": 1, "paths": [{"_path": "bin/tool", "path_type": "hardlink"}]}
     files = {"bin/tool": "it", "info/index.json": about, "info/paths.json": paths}

@@ -69,7 +69,7 @@ def on(days: int) -> str:
     return f"on {after_the_change(days):%-d %B %Y}"
 
 
-def test_the_family_asks(server: Radicale, tmp_path: Path) -> None:
+def test_the_familys_calendar_questions_are_answered(server: Radicale, tmp_path: Path) -> None:
     settings = agent_settings(tmp_path, time_zone="Europe/Berlin")
 
     async def scene(stage: Stage) -> None:

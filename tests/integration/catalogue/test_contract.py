@@ -247,7 +247,7 @@ def entrances(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Entrances]:
         yield made
 
 
-def test_each_case_is_of_an_operation() -> None:
+def test_each_case_belongs_to_an_operation() -> None:
     assert set() == CASES.keys() - OPERATIONS.keys()
 
 

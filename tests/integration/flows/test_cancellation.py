@@ -71,7 +71,7 @@ def stopping(fleet, tmp_path):
 
 
 def cancel(fleet, run):
-    """Return the preview."""
+    """Cancel a run, and return the text of the cancellation's preview."""
     steps = own_host.cancel_run.steps(Host(fleet.settings), run=run)
     preview = next(steps).preview.to("en")
     finish(steps, HostActor())
@@ -90,7 +90,7 @@ def test_a_change_that_cannot_be_stopped_ends_with_its_result(fleet, stopping, t
     ]
 
 
-def test_nothing_more_begins(fleet, stopping, tmp_path):
+def test_no_further_machine_is_started_after_a_cancellation(fleet, stopping, tmp_path):
     lock = locks.machine_lock_path(fleet.settings.locks_dir, fleet.machine("attic-4").id)
     with locks.hold(lock, what="attic-4", timeout=0):
         cancel(fleet, run := stopping("attic-3", "attic-4"))

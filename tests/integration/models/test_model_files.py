@@ -98,7 +98,7 @@ def test_a_tampered_wheel_is_refused(index: PackageIndex, tmp_path: Path):
         download(pinned, tmp_path / "download", quiet)
 
 
-def test_without_network_the_operator_is_told(
+def test_an_unreachable_index_is_reported_with_a_remedy(
     index: PackageIndex, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ):
     """Where no index answers, the error names the package and what to look at."""
@@ -112,7 +112,7 @@ def test_without_network_the_operator_is_told(
     assert "canary-pass" not in str(caught.value)
 
 
-def test_a_cache_that_cannot_be_written_is_told(settings: Settings, model: Model):
+def test_an_unwritable_cache_is_reported_with_a_remedy(settings: Settings, model: Model):
     """Where the cache's place is no folder, the error names it and the setting that helps."""
     settings.cache_dir.write_text("a file")
     with pytest.raises(SetupFailed, match=str(settings.cache_dir)) as caught:

@@ -59,7 +59,7 @@ def test_each_pattern_names_a_file():
 
 
 @pytest.mark.skipif(not _PYTHON.exists(), reason="needs Debian 12's Python")
-def test_they_are_imported_and_import_no_other_file_of_muster():
+def test_each_file_imports_and_needs_no_file_outside_the_list():
     """One process for each folder, since programs import their neighbours by plain names."""
     for _, files in groupby(sorted(_FILES, key=lambda path: path.parent), lambda path: path.parent):
         command = [_PYTHON, "-IBS", "-c", _IMPORT, PRODUCT, *files]

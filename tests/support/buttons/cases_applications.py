@@ -80,7 +80,7 @@ def client_of(owner: Owner) -> str:
 
 
 def diary(owner: Owner) -> str:
-    """Its edition in the store, and its image's release."""
+    """What the diary serves: its edition in the store, and its image's release."""
     return served(owner, client_of(owner), "diary")
 
 
@@ -89,7 +89,7 @@ def in_diary(owner: Owner, script: str) -> str:
 
 
 def diary_files(owner: Owner) -> set[str]:
-    """BusyBox's ls would garble their names."""
+    """The diary's file names, listed by find because BusyBox's ls would garble them."""
     return {each.removeprefix("./") for each in in_diary(owner, "find -type f").splitlines()}
 
 

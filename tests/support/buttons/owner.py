@@ -186,7 +186,7 @@ class Owner:
         return text
 
     def _deny(self, approval: str) -> None:
-        """Its card would cover the page in all other cases."""
+        """Deny a leftover approval, whose card would cover the page in all other cases."""
         card = self._card(approval)
         with suppress(Error):
             card.get_by_role("button", name="Deny").press("Enter", timeout=10_000)

@@ -48,7 +48,9 @@ def test_a_taken_port_80_is_avoided_but_the_control_node_comes_last(
         ({"ports": [{"target": 80, "published": "8100", "protocol": "tcp"}]}, "8100"),
     ],
 )
-def test_the_standby_keeps_its_keys_and_its_ports(tmp_path, monkeypatch, service, obstacle):
+def test_placement_avoids_the_standby_for_its_keys_and_ports(
+    tmp_path, monkeypatch, service, obstacle
+):
     def fake_runner(shell):
         return Mock(survey=lambda _: Host(shell.machine.name), unmet=lambda _: ())
 

@@ -88,7 +88,7 @@ def test_the_condition_lasts_until_the_machine_reports_the_database_gone(
         ({"web": {"image": "web", "volumes": [{"type": "volume", "target": "/other"}]}}, True),
     ],
 )
-def test_a_deployment_deletes_it_with_its_container_unless_it_gets_a_mount(changes, is_lost):
+def test_a_recreated_container_loses_its_database_unless_it_gets_a_mount(changes, is_lost):
     services = {"web": {"image": "web"}, "db": {"image": "db"}}
     old, new = (Application(name="a", config={"services": services | x}) for x in ({}, changes))
     assert is_lost == bool(layers.lost_by([ARTICLES], old, new))

@@ -46,7 +46,7 @@ def fleet(dead: str, monkeypatch) -> list[Machine]:
 @pytest.mark.parametrize(
     ("dead", "warning"), [("", ""), ("a", "only be on b itself"), ("a b", "cannot be backed up")]
 )
-def test_a_plan_warns(settings, fleet, warning) -> None:
+def test_a_plan_warns_of_backups_on_a_dead_machine(settings, fleet, warning) -> None:
     application = Application(name="diary", config={"services": {}})
     found = placing.plan(Cluster(settings, fleet), application, placing.Place(B, [])).warnings
     assert warning in str(found)

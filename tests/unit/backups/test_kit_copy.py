@@ -159,7 +159,9 @@ def test_each_disk_has_its_own_answer(settings: Settings) -> None:
         ("/dev/mapper/pc-root", "/dev/sda3", []),
     ],
 )
-def test_a_partition_is_no_disk(settings: Settings, root: str, other: str, disks) -> None:
+def test_a_partition_does_not_count_as_a_separate_disk(
+    settings: Settings, root: str, other: str, disks
+) -> None:
     back_up(settings, on("pc"), "/mnt/big/notes")
     sizes = {"size_bytes": 2, "free_bytes": 1, "used_percent": 50}
     mounts = {"/": root, "/mnt/big": other}

@@ -15,7 +15,7 @@ def write(etc):
 
 
 @pytest.mark.parametrize("before", ["nothing", "another zone", "Docker's directory"])
-def test_it_becomes_a_file_with_the_machines_zone(tmp_path, before):
+def test_etc_timezone_becomes_a_file_with_the_machines_zone(tmp_path, before):
     (tmp_path / "localtime").symlink_to("../usr/share/zoneinfo/Europe/Berlin")
     file = tmp_path / "timezone"
     if before == "another zone":

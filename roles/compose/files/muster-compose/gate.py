@@ -50,7 +50,7 @@ _DETOURS = (
 
 
 def key_of(certificate: bytes) -> str:
-    """Derived from the application's private key, so it follows the volume to another machine."""
+    """The gate's key. It derives from the application's private key, so it survives a move."""
     return hashlib.sha256(b"gate\n" + certificate).hexdigest()[:32]
 
 
@@ -81,7 +81,10 @@ def block_detours() -> None:
 
 
 def _iptables(*arguments: str) -> str:
-    """Its error, or nothing. Docker puts its own rules first in the table `filter`."""
+    """Run iptables on the table `mangle`; return its error message, or "" on success.
+
+    The table `filter` would not do, because Docker puts its own rules first there.
+    """
     command = ["iptables", "--wait", "--table=mangle", *arguments]
     done = subprocess.run(command, capture_output=True, errors="replace", check=False)
     return (done.stderr.strip() or "it failed") if done.returncode else ""

@@ -40,7 +40,10 @@ def databases(name: str) -> list[dict[str, str]]:
 
 
 def databases_in(files: Iterator[tuple[str, Path]]) -> list[str]:
-    """Each file comes with its path in the container. Only its first bytes are read."""
+    """The container paths of the databases among `files`, found by name or by their first bytes.
+
+    Each file is a pair of its path in the container and its path on the machine.
+    """
     found = set[str]()
     for path, file in islice(files, _MOST_FILES):
         if _DISPOSABLE.match(path):
@@ -54,7 +57,10 @@ def databases_in(files: Iterator[tuple[str, Path]]) -> list[str]:
 
 
 def _written(container: Any) -> Iterator[tuple[str, Path]]:
-    """With overlayfs, the layer is a folder. Other drivers must compare it with the image."""
+    """Yield each file of a container's layer, by its paths in the container and on the machine.
+
+    With overlayfs, the layer is a folder. Other drivers must compare it with the image.
+    """
     if upper := ((container.get("GraphDriver") or {}).get("Data") or {}).get("UpperDir"):
         for folder, _, names in os.walk(upper):
             yield from ((f"{folder.removeprefix(upper)}/{x}", Path(folder, x)) for x in names)
@@ -97,7 +103,10 @@ def fill_new_mounts(folder: Path, compose: Any, containers: list[Any]) -> None:
 
 
 def _copy(container: str, path: str, mounted: list[str], work: Path, place: Path) -> None:
-    """Only a whole copy gets into its place. In an empty folder, tar writes through no link."""
+    """Copy a path out of a container into `work`, and rename it to `place` once it is complete.
+
+    `work` starts empty, so tar cannot write through an existing link.
+    """
     shutil.rmtree(work, ignore_errors=True)
     work.mkdir(mode=0o700)
     inner = (each.removeprefix(path) for each in mounted if is_inside(each, path))

@@ -61,7 +61,7 @@ class CallbackModule(CallbackBase):
 
     @contextmanager
     def _loudly(self) -> Iterator[None]:
-        """End a run by Muster if a name has moved. An owner's own Ansible only warns."""
+        """Fail Muster's run if a patched name has moved. An owner's own Ansible only warns."""
         try:
             yield
         except (ImportError, AttributeError, LookupError, TypeError) as error:

@@ -116,7 +116,7 @@ def lets_only_the_owner_in(lab, page, name):
     return [refusal, "Make your account", "Make your account"] == shown
 
 
-def test_it_starts_closed_and_the_owners_browser_gets_in(lab, page):
+def test_a_store_application_starts_closed_and_the_owners_browser_gets_in(lab, page):
     said = lab.muster("job", "deploy", "store:diary", "--yes", f"--on={lab.client}")
     assert "Closed to the household" in said
     assert CLOSED == doors(lab)
@@ -124,7 +124,7 @@ def test_it_starts_closed_and_the_owners_browser_gets_in(lab, page):
     take_screenshot(page, "views/application-closed")
 
 
-def test_a_route_to_its_container_leads_nowhere(lab):
+def test_a_direct_route_to_the_container_is_blocked(lab):
     inspect = "docker inspect -f '{{range .NetworkSettings.Networks}}{{.IPAddress}}{{end}}'"
     inner = lab.shell(f"{inspect} muster-diary-web-1")
     route = f"{inner} via {lab.address(lab.client)}"
@@ -137,11 +137,11 @@ def forwarded(lab, name):
         return httpx.get(json.loads(output.readline())["url"], trust_env=False).text
 
 
-def test_job_open_forwards_to_it(lab):
+def test_job_open_forwards_to_a_closed_application(lab):
     assert "Make your account\n" == forwarded(lab, "diary")
 
 
-def test_it_stays_closed_through_a_restart_of_its_machine(lab, page):
+def test_an_application_stays_closed_through_a_reboot(lab, page):
     lab.muster("lab", "stop", lab.client)
     lab.muster("lab", "boot", lab.client)
     wait_for("its name", lambda: doors(lab)["name"] not in {"000", "421"}, SECONDS)
@@ -149,7 +149,7 @@ def test_it_stays_closed_through_a_restart_of_its_machine(lab, page):
     assert lets_only_the_owner_in(lab, page, "diary")
 
 
-def test_it_stays_closed_through_a_move(lab, page):
+def test_an_application_stays_closed_through_a_move(lab, page):
     wait_for("its job", lambda: "web: healthy" in lab.muster("job", "status", "diary"), SECONDS)
     lab.muster("volume", "move", "diary", "--to", lab.server, "--yes")
     assert (lab.server, CLOSED) == (holder(lab, "diary"), doors(lab))
@@ -166,13 +166,13 @@ def test_the_button_opens_all_but_its_database(lab, page):
     assert "already open" in lab.muster("job", "publish", "diary", "--yes")
 
 
-def test_the_data_from_before_is_closed_again(lab):
+def test_a_rollback_to_before_the_opening_closes_the_application_again(lab):
     lab.muster("job", "rollback", "diary", "--yes")
     assert CLOSED == doors(lab)
     assert "muster job publish diary" in lab.muster("job", "status", "diary")
 
 
-def test_host_networking_begins_with_the_opening(lab, page):
+def test_host_networking_starts_only_once_the_application_is_opened(lab, page):
     lab.muster("job", "deploy", "store:hub", "--yes", "--force", f"--on={lab.client}")
     ports = ("8080", "9001")
     assert {"name": "403", "8080": "000", "9001": "000"} == doors(lab, "hub", ports)

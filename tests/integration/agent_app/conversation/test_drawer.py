@@ -168,7 +168,7 @@ def test_only_the_owner_reads_the_drawer(home: Home) -> None:
         assert ".txt" not in home.say(who, GAS) + home.say(who, "what is in the drawer?")
 
 
-def test_a_room_that_may_approve_does_not_read_it(home: Home) -> None:
+def test_a_room_that_may_approve_cannot_read_the_drawer(home: Home) -> None:
     requester, tools = "operator:kitchen@room", home.services.gate.tools
 
     async def scene() -> str:

@@ -64,7 +64,7 @@ def test_a_room_is_answered_by_the_built_in_agent_in_its_area(family, house) -> 
     assert ("lamp", "conversation.home_assistant") == (sent["device_id"], sent["agent_id"])
 
 
-def test_a_device_is_no_service_and_its_pronoun_no_machine(family, house) -> None:
+def test_a_device_is_not_taken_for_a_service_nor_its_pronoun_for_a_machine(family, house) -> None:
     assert "HassTurnOff" in family.say("turn off the Christmas tree")
     assert "HassTurnOn" in family.say("how hot is lab-1 // turn off the light // turn it back on")
 
@@ -73,17 +73,17 @@ def test_two_words_are_tried_in_both_languages(family, house) -> None:
     assert "HassTurnOn" in family.say("Licht an")
 
 
-def test_a_device_is_not_the_reminder_that_names_it(family, house) -> None:
+def test_switching_a_device_does_not_cancel_a_reminder_that_names_it(family, house) -> None:
     reminder = "remind me in two hours to turn off the light"
     assert "HassTurnOff" in family.say(f"{reminder} // turn off the light")
     assert "Cancelled" in family.say("cancel the reminder to turn off the light")
 
 
-def test_an_undo_does_not_reach_past_a_device(family, house) -> None:
+def test_undo_after_switching_a_device_does_not_undo_an_earlier_change(family, house) -> None:
     assert "cannot undo" in family.say("add tea to the list // turn off the light // undo that")
 
 
-def test_without_a_house_a_light_is_no_machine(family) -> None:
+def test_without_home_assistant_a_light_is_not_taken_for_a_machine(family) -> None:
     for text in ("turn off the light", "turn off all the lights", "Mach das Licht aus"):
         family.say(text)
     assert [] == family.run(family.services.approval_queue.open())
@@ -99,23 +99,25 @@ def test_only_the_owner_opens_a_door_and_only_in_writing(family, house) -> None:
     assert "HassTurnOn" in family.say("open the garage door")
 
 
-def test_it_gets_a_terse_unknown_sentence_unless_an_operator_said_it(family, house) -> None:
+def test_a_terse_unknown_sentence_is_forwarded_unless_an_operator_said_it(family, house) -> None:
     family.say("next song")
     family.say("next track", PARTNER)
     assert [["next track"]] == [each["sentences"] for each in house.got(RECOGNISE)]
 
 
-def test_a_remark_is_never_left_to_its_guess(family, house) -> None:
+def test_an_unmatched_remark_is_never_sent_to_be_acted_on(family, house) -> None:
     family.say("I left the garage door open")
     assert [] == house.got(PROCESS)
 
 
-def test_what_it_declines_is_answered_as_before(family, house) -> None:
+def test_muster_answers_what_home_assistant_declines(family, house) -> None:
     assert "I don't know" in family.say("who has painted the garden gate?")
     assert house.got(RECOGNISE)
 
 
-def test_it_gets_nothing_of_the_fleet_of_musters_own_or_of_a_program(family, house) -> None:
+def test_sentences_for_the_fleet_or_for_muster_or_from_a_program_are_not_forwarded(
+    family, house
+) -> None:
     for script in (
         "turn off lab-1",
         "switch off the computer in the kitchen",
@@ -141,7 +143,9 @@ def test_after_a_timeout_the_result_is_unknown(family, house, monkeypatch) -> No
     assert "I do not know whether" in family.say("turn off the light")
 
 
-def test_only_its_own_sentences_wait_for_a_house_that_hangs(family, house, monkeypatch) -> None:
+def test_only_sentences_for_the_house_wait_for_a_hanging_home_assistant(
+    family, house, monkeypatch
+) -> None:
     monkeypatch.setattr(answers, "_FULL_SECONDS", 0.2)
     house.hangs_at = RECOGNISE
     assert "does not answer" in family.say("turn off the light")
@@ -167,13 +171,13 @@ def test_a_refused_token_is_sent_once(family, house) -> None:
         "who has the car key",
     ],
 )
-def test_no_choice_of_the_fleet_follows_an_unknown_of_the_household(family, question) -> None:
+def test_an_unanswered_household_question_gets_no_fleet_suggestions(family, question) -> None:
     answer = family.say(question)
     assert answer.startswith(("I don't know", "Das weiß ich nicht"))
     assert "\n1. " not in answer
 
 
-def test_the_fleet_is_offered_only_for_its_own_words(family) -> None:
+def test_fleet_answers_need_words_about_the_fleet(family) -> None:
     remark = "where is the ladder // the ladder is not in the garage, Tom borrowed it"
     assert "quorum" not in family.say(remark)
     assert "newest backup" in family.say("are my photos safe if this thing dies?")

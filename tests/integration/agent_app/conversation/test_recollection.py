@@ -131,7 +131,7 @@ def test_each_store_answers_in_its_own_words(house: House) -> None:
     assert [] == house.expert.requests
 
 
-def test_a_second_fact_erases_no_first_one(house: House) -> None:
+def test_a_second_fact_does_not_erase_the_first(house: House) -> None:
     told = ["the party is on Saturday at 8", "the party is in the garden", "the party is in a tent"]
     answer = house.say(*(f"remember that {each}" for each in told))
     assert told == house.facts[::-1]
@@ -342,7 +342,9 @@ def test_what_was_told_in_free_words_is_found(
         ("no make it half six", "I did not understand"),
     ],
 )
-def test_muster_itself_answers_what_is_no_talk(house: House, text: str, start: str) -> None:
+def test_muster_answers_turns_that_are_not_talk_without_a_model(
+    house: House, text: str, start: str
+) -> None:
     assert house.say(text).startswith(start)
     assert [] == house.expert.requests
 

@@ -10,7 +10,7 @@ from agent_app.household import scores
 from agent_app.household.reader import Household
 
 
-def test_it_trains_once_and_leaves_the_embedding_model_unloaded(
+def test_warm_up_trains_once_and_leaves_the_embedding_model_unloaded(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     train, embedder = Mock(), Mock()

@@ -214,7 +214,9 @@ def test_a_timer_pauses_resumes_lengthens_and_shortens(owner: Owner) -> None:
         ("skip_reminder", {"which": "bag", "day": "whenever"}, "Tue Wed Thu"),
     ],
 )
-def test_a_day_never_means_the_series(owner: Owner, tool: str, arguments: Any, days: str) -> None:
+def test_naming_a_day_changes_one_ring_and_never_the_series(
+    owner: Owner, tool: str, arguments: Any, days: str
+) -> None:
     owner.sets('every day at 7 am to "pack the bag for today and tomorrow"')
     owner.calls(tool, **arguments)
     assert days == " ".join(ring[:3] for ring in owner.rings().split(", "))
@@ -253,7 +255,7 @@ def test_one_time_does_not_replace_the_two_of_a_series(owner: Owner) -> None:
     assert "Mon 04.01. 18:00, Tue 05.01. 08:00, Tue 05.01. 18:00" == owner.rings()
 
 
-def test_while_a_reminder_rings_the_timer_is_the_timer(owner: Owner) -> None:
+def test_the_timer_does_not_mean_a_ringing_reminder(owner: Owner) -> None:
     owner.sets("every day at 14:05 to stretch")
     owner.calls("set_timer", duration="20 minutes")
     owner.waits(minutes=5)

@@ -183,7 +183,7 @@ def test_a_changed_series_returns_and_its_missed_rings_stay_silent(home: Home) -
     assert [(series.due_at + timedelta(days=1), None)] == [(e.due_at, e.ring) for e in home.set]
 
 
-def test_a_ring_is_no_change_but_anothers_move_is(home: Home) -> None:
+def test_a_ring_does_not_block_an_undo_but_another_persons_change_does(home: Home) -> None:
     for text in "pills", "bins":
         home.call("set_reminder", when="every day at 13:00", text=text)
     home.call("change_reminder", BEN, which="bins", when="today at 15:00")

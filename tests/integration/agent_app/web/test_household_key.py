@@ -58,7 +58,7 @@ def routes_of(app: Any) -> set[str]:
     return found
 
 
-def test_every_route_of_the_agent_but_its_own_refuses_it(home: Home) -> None:
+def test_a_household_key_is_refused_on_all_but_its_own_routes(home: Home) -> None:
     routes = {each for each in routes_of(home.server.app) if each.split()[1] not in PUBLIC_PATHS}
     assert {"POST /mcp", "POST /v1/chat/completions", "WEBSOCKET /ws", "GET /api/keys"} <= routes
     own = {each.strip() for each in re.split(r"[|\n]", OWN_ROUTES.strip())}
@@ -67,7 +67,7 @@ def test_every_route_of_the_agent_but_its_own_refuses_it(home: Home) -> None:
     assert not {401, 500} & {*statuses.values()}
 
 
-def test_the_api_of_the_machines_treats_it_as_an_unknown_key(sqlite_api: Api) -> None:
+def test_the_machines_api_treats_a_household_key_as_unknown(sqlite_api: Api) -> None:
     app = create_app(sqlite_api.settings, sqlite_api.registry, Prefect(sqlite_api.settings))
     routes, url = sorted(routes_of(app)), sqlite_api.settings.api_url
     assert "GET /api/v1/machines" in routes
@@ -83,7 +83,7 @@ def test_the_api_of_the_machines_treats_it_as_an_unknown_key(sqlite_api: Api) ->
     assert not [each for each in routes if "/api/v1/" in each and found[each] < 400]
 
 
-def test_its_socket_neither_watches_nor_decides_nor_hears_the_fleet(home: Home) -> None:
+def test_a_household_keys_socket_cannot_watch_approve_or_hear_the_fleet(home: Home) -> None:
     with home.socket("anna") as socket:
         refused = [{"type": verb, "approval": "1"} for verb in ("approve", "deny")]
         refused += [{"type": "watch", "paths": [f"/api/{each}"]} for each in ("fleet", "status")]
@@ -95,7 +95,7 @@ def test_its_socket_neither_watches_nor_decides_nor_hears_the_fleet(home: Home) 
     assert [("list", "", {})] == [(e["kind"], e["conversation"], e["data"]) for e in heard]
 
 
-def test_the_gate_refuses_it_every_tool_but_the_households(home: Home) -> None:
+def test_the_gate_allows_a_household_key_only_the_household_tools(home: Home) -> None:
     caller = Caller(conversation="c", turn="t", requester="household:anna", role=KeyRole.HOUSEHOLD)
     others = home.services.gate.tools.keys() - HOUSEHOLD_TOOLS
     assert {"machines", "doctor", "cluster_logs", "recall", "code_runner", "vision"} <= others
@@ -104,7 +104,7 @@ def test_the_gate_refuses_it_every_tool_but_the_households(home: Home) -> None:
             home.portal.call(home.services.gate.call, name, {}, caller)
 
 
-def test_its_chat_learns_nothing_of_the_fleet(with_fleet: Home) -> None:
+def test_a_household_keys_chat_reveals_nothing_of_the_fleet(with_fleet: Home) -> None:
     home = with_fleet
     assert MACHINE in home.say("olga", "list the machines")
     for text in ("list the machines", "restart all machines", "what needs my attention?"):
@@ -119,7 +119,7 @@ def test_its_chat_learns_nothing_of_the_fleet(with_fleet: Home) -> None:
     assert MACHINE not in sent + answer
 
 
-def test_its_conversations_and_its_undo_are_its_own(home: Home) -> None:
+def test_a_household_keys_conversations_and_undo_are_private(home: Home) -> None:
     stored = f"person-{Keyring(home.services.settings).named('anna').id}.gifts"
     with home.socket("olga") as socket:
         home.say("anna", "my locker code is 4711", "gifts")

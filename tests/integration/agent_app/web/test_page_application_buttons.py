@@ -92,7 +92,7 @@ def test_each_state_has_its_buttons_and_tabs(page: Page, member: Member) -> None
 
 
 @pytest.mark.usefixtures("applications")
-def test_its_open_page_follows_a_removal(page: Page, site: Site) -> None:
+def test_an_applications_open_page_follows_its_removal(page: Page, site: Site) -> None:
     home, history = site.settings.home, History(site.settings.home, str)
     record = records.read(home, "ledger")
     assert record
@@ -112,7 +112,7 @@ def test_its_open_page_follows_a_removal(page: Page, site: Site) -> None:
 
 
 @pytest.mark.usefixtures("applications")
-def test_its_versions_are_its_deployments(page: Page, site: Site) -> None:
+def test_the_versions_tab_lists_the_deployments(page: Page, site: Site) -> None:
     home, first = site.settings.home, records.Version(file=file_of("films"))
     second = first.model_copy(deep=True)
     second.application.config["services"]["web"]["image"] = "films:2"

@@ -11,7 +11,7 @@ from tests.support.page_site import Site
 pytestmark = pytest.mark.timeout(900)
 
 
-def test_it_is_connected_changed_and_disconnected(page: Page, site: Site) -> None:
+def test_home_assistant_is_connected_changed_and_disconnected(page: Page, site: Site) -> None:
     visit(page, "settings/connections")
     form = page.get_by_role("dialog")
 

@@ -22,7 +22,7 @@ def home(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Home]:
 
 @pytest.fixture
 def phone(home: Home) -> Iterator[Webhook]:
-    """Anna's."""
+    """A webhook that stands for Anna's phone."""
     with webhook() as server:
         home.send("olga", "PUT /api/keys/anna/phone", {"address": server.address})
         assert ["Reminders and messages for you will arrive here."] == server.got
@@ -95,7 +95,7 @@ def test_a_reminder_rings_for_its_person(home: Home, phone: Webhook) -> None:
 
 
 @pytest.mark.usefixtures("phone")
-def test_whoever_set_it_can_complete_change_and_cancel_it(home: Home) -> None:
+def test_the_sender_of_a_reminder_can_complete_change_and_cancel_it(home: Home) -> None:
     assert "für Anna klingeln?" in home.say("olga", "erinnere Anna an den Müll", "de")
     assert "for Anna ring?" in home.say("ben", "remind Anna to call the school")
     assert "for Anna, tomorrow at 09:00" in home.say("ben", "tomorrow at 9 am")

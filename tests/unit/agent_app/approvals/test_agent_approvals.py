@@ -40,7 +40,7 @@ async def tamper(room: Room, approval_id: str, **values: Any) -> None:
 
 
 def test_an_approved_call_runs_and_its_outcome_is_reported(tmp_path):
-    """OPEN, APPROVED, RUNNING, DONE, each told as a signal, and the end in the conversation."""
+    """Each of OPEN, APPROVED, RUNNING and DONE is signalled; the conversation gets the result."""
 
     async def work(room: Room, calls: Calls) -> None:
         approval = await room.asked("write", LAB)
@@ -269,7 +269,7 @@ async def _prepared(room: Room, approval_id: str) -> bool:
 
 @pytest.mark.parametrize("end", ["denied", "expired", "stopped"])
 def test_a_preview_is_cancelled_when_its_approval_ends(tmp_path, end):
-    """The making of a preview ends with its question, and the next one is made as ever."""
+    """Denial, expiry and a stop each cancel the running preview; later previews still work."""
     begun, ended, clock = asyncio.Event(), asyncio.Event(), Clock()
 
     async def preview(given: Any) -> str:
@@ -336,7 +336,7 @@ def test_secret_arguments_are_masked_once_the_approval_ends(tmp_path):
 
 
 def test_an_approvals_timeout_starts_with_its_preview(tmp_path):
-    """However short it is, what nobody could decide yet has not run out."""
+    """However short the timeout, an approval does not expire before it can be decided."""
     released = asyncio.Event()
 
     async def preview(given: Any) -> str:

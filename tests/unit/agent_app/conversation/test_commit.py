@@ -14,7 +14,7 @@ def looked_at(threads: Threads, machine: str) -> None:
     threads.commit(turn, Effects([Made(look, machine, data={})]), threads["main"])
 
 
-def test_a_hand_over_takes_back_the_talk() -> None:
+def test_a_hand_over_reverts_the_effects_of_the_talk() -> None:
     threads, turn = Threads(), Turn("main", "is it all right", "test")
     looked_at(threads, "lab-1")
     before = threads["main"]

@@ -40,7 +40,7 @@ HOUSE = Inventory(
 )
 
 
-def test_only_what_is_known_to_be_harmless_is() -> None:
+def test_only_devices_known_to_be_harmless_count_as_harmless() -> None:
     def turns_on(*targets: str, intent: str = "HassTurnOn") -> bool:
         return is_harmless(Recognition(is_match=True, intent=intent, targets=targets), HOUSE)
 
@@ -61,7 +61,7 @@ def test_only_what_is_known_to_be_harmless_is() -> None:
         ("Küchenlicht an", "kuechenlicht an", True),
     ],
 )
-def test_the_fleet_keeps_its_names(text: str, rest: str, is_mention: bool) -> None:
+def test_a_machines_name_is_not_taken_for_an_area(text: str, rest: str, is_mention: bool) -> None:
     found = mention_in(text, HOUSE, ["office", "office-2", "nas"])
     assert (rest, is_mention) == (found.rest, bool(found))
 
@@ -90,7 +90,7 @@ def test_a_room_finds_its_area_by_name_or_alias() -> None:
         ("https://ha.home.arpa/", "https://ha.home.arpa"),
     ],
 )
-def test_any_address_of_its_page_will_do(address: str, url: str) -> None:
+def test_any_address_of_home_assistants_page_is_accepted(address: str, url: str) -> None:
     assert url == connection_to(address, f"{TOKEN}\n").url
 
 
@@ -98,6 +98,6 @@ def test_any_address_of_its_page_will_do(address: str, url: str) -> None:
     ("address", "token"),
     [("https://ha.example.org", TOKEN), ("http://me:pw@ha.local", TOKEN), ("ha.local", "")],
 )
-def test_it_is_in_the_house_and_has_a_token(address: str, token: str) -> None:
+def test_an_outside_address_or_a_bad_token_is_refused(address: str, token: str) -> None:
     with pytest.raises(InvalidRequest):
         connection_to(address, token)

@@ -1,4 +1,4 @@
-"""The household's by n-grams alone. All sentences are model-written and model-labelled."""
+"""The household reader with n-grams only. All sentences are model-written and model-labelled."""
 
 from dataclasses import replace
 from datetime import timedelta
@@ -126,7 +126,7 @@ def test_a_turn_continues_the_last(first, then, expected) -> None:
         ("1. Boil the rice for ten minutes in salted water\n2. Serve", None),
     ],
 )
-def test_those_things_are_the_last_answers(answer, items) -> None:
+def test_those_things_means_the_items_of_the_last_answer(answer, items) -> None:
     situation = replace(HOME, before=Before(answer=answer))
     reading = reading_of("put what I need for that on the list", situation)
     assert (f"add_to_list(items={items})" if items else "?") == shown(reading)
@@ -164,7 +164,7 @@ def test_those_things_are_the_last_answers(answer, items) -> None:
         ("add tea to the list and wake me at 6", "add_to_list", {"items": "tea"}, False),
     ],
 )
-def test_a_models_call_is_held_to_every_word(said, tool, arguments, is_sound) -> None:
+def test_a_models_call_must_account_for_every_word(said, tool, arguments, is_sound) -> None:
     assert is_sound == (not objection_to(said, call_of(tool, "en", **arguments), HOME))
 
 

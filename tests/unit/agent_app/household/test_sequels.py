@@ -148,14 +148,14 @@ def test_a_late_negation_forbids_the_change(said: str) -> None:
     assert shown(said, after("set_reminder", number=2)) in {"-", "?"}
 
 
-def test_an_alarm_is_called_one() -> None:
+def test_an_alarms_title_calls_it_an_alarm() -> None:
     assert ["Alarm", "Wecker"] == [title(ALARM, language) for language in ("en", "de")]
 
 
 @pytest.mark.parametrize(
     ("said", "text"), [("an Olgas Tropfen", "Olgas Tropfen"), ("an den Müll", "an den Müll")]
 )
-def test_an_stays_only_where_a_case_depends_on_it(said: str, text: str) -> None:
+def test_german_an_is_kept_only_where_a_case_depends_on_it(said: str, text: str) -> None:
     assert text == split(said, "um 19 Uhr", "de").text
 
 

@@ -121,7 +121,7 @@ def test_a_question_about_the_household_is_recognised() -> None:
     assert [] == [text for text in HOUSEHOLD if not is_own(text)]
 
 
-def test_any_other_is_left_to_talk() -> None:
+def test_any_other_question_is_left_to_talk() -> None:
     assert [] == [text for text in TALK if is_own(text)]
 
 

@@ -82,7 +82,9 @@ def test_passages_are_sentences_and_rows_with_their_pages() -> None:
         ("remind me an hour before the match", "en", None),
     ],
 )
-def test_a_wish_needs_a_letters_date(text: str, language: str, expected: str | None) -> None:
+def test_a_deadline_request_is_read_only_if_it_needs_a_letters_date(
+    text: str, language: str, expected: str | None
+) -> None:
     wish, now = wish_in(text, language), datetime(2027, 1, 9, tzinfo=UTC)
     assert expected == (wish and f"{wish.moment(date(2027, 3, 10), now):%m-%d %H:%M}")
 
@@ -105,6 +107,6 @@ def test_a_letterhead_is_not_joined_with_the_date_and_a_page_number_is_dropped()
         ("piano in October", []),
     ],
 )
-def test_a_sums_period(text: str, months: list[tuple[int, int]]) -> None:
+def test_the_period_of_a_sum_is_read(text: str, months: list[tuple[int, int]]) -> None:
     period = period_in(text, TODAY)
     assert (months, "piano") == (sorted(period.months or ()), period.rest.split()[0])

@@ -251,7 +251,7 @@ def test_a_period_has_a_start_and_an_end(table: str, start: str, end: str) -> No
         assert [start, end] == [f"{each:%m-%d %H}" for each in read_period(text, NOW) or ()], text
 
 
-def test_words_fit_a_ring() -> None:
+def test_words_match_a_ring_only_if_they_describe_its_time() -> None:
     ring = datetime(2027, 1, 7, 16, 0, tzinfo=BERLIN)
     fitting = texts("Thursday at 4pm | at four | on Thursdays | this week | Thursday afternoon")
     others = texts("Thursday at 4am | at five | tomorrow | next week | Thursday morning | 4 hours")

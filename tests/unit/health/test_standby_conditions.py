@@ -11,9 +11,13 @@ from fleet.backups import status
 from fleet.base.messages import LANGUAGES
 from fleet.cluster import standby, standby_report, volumes
 from fleet.health import current
+from fleet.home import active
+from fleet.home.settings import Settings
 from fleet.machines.registry import health, machines
 from fleet.machines.registry.tables import MachineRow
+from monitor.notifier import Notifier
 from standalone.base import locks
+from tests.support.health import receiving
 from tests.support.sample_fleet import add_machine
 from tests.support.standby import stand_by, take_over_from
 
@@ -108,3 +112,21 @@ def test_the_former_control_node_is_offered_once_it_is_back(settings, house) -> 
     take_over_from(settings, "attic", house.now)
     (button,) = remedies_of(house.items()["took_over:attic"], "en").buttons
     assert ("keep_standby", {"machine": "attic"}) == (button.tool, button.arguments)
+
+
+def test_a_takeover_is_notified(settings, house) -> None:
+    take_over_from(settings, "cellar", house.now)
+    with receiving() as webhook:
+        quick = Settings(home=settings.home, notify_urls=(webhook.url,), notify_delay=0)
+        notifier = Notifier(quick, house.registry)
+        for _ in range(2):
+            notifier.notify(now := datetime.now(UTC))
+            notifier.senders[0].deliver(now)
+    assert "Lost: changes to reminders" in str(webhook.messages)
+
+
+def test_a_control_node_that_is_cut_off_says_only_that(settings, house) -> None:
+    active.set_cut_off(settings, is_cut_off=True)
+    (item,) = house.items().values()
+    assert "standby may have taken over" in item.text
+    assert "goes on by itself" in item.remedy

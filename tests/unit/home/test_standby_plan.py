@@ -1,5 +1,6 @@
 """Which machine can be the standby, what its plan says, and what other plans say about it."""
 
+import json
 from datetime import UTC, datetime
 from pathlib import Path
 from unittest.mock import Mock
@@ -11,10 +12,12 @@ from catalogue.disturbance import Disturbance
 from catalogue.home.control_node import remove_standby
 from catalogue.home.previews import moving
 from catalogue.home.previews.standby import check_standby, preview
+from catalogue.home.self_update import update_muster
 from catalogue.machines.previews.leaving import retirement_preview
 from catalogue.operation import Cluster
 from catalogue.requests import examine
 from catalogue.situation import standby_notes
+from cli.commands import control_node_standby as command
 from clients.prefect.failures import is_listed
 from clients.prefect.responses import FlowRun, RunState
 from fleet.applications import records
@@ -131,6 +134,28 @@ def test_three_servers_make_the_takeover_automatic(node) -> None:
     patient = node.model_copy(update={"takeover_after": 600})
     assert "silent for 10 minutes, attic takes over by itself" in plan(patient, fleet)
     assert "does not take over by itself" in plan(patient, fleet[:2])
+
+
+def test_the_command_without_a_name_shows_it(node, monkeypatch, capsys) -> None:
+    monkeypatch.setattr(command, "settings_for_machines", lambda: node)
+    monkeypatch.setattr(command, "known_machines", lambda _: FLEET)
+    command.standby(as_json=True)
+    assert {"standby": None} == json.loads(capsys.readouterr().out)
+    stand_by(node, ATTIC, lag="unreachable", since=NOW)
+    command.standby()
+    expected = ("attic is the standby of cellar", "up to date since 2026-03-02", "sudo muster take")
+    said = capsys.readouterr().out
+    assert [] == [each for each in expected if each not in said]
+    with pytest.raises(InvalidRequest, match="takes no name"):
+        command.standby("attic", remove=True)
+
+
+def test_an_update_says_that_it_follows(node) -> None:
+    offer = Mock(count=1, url="/source", news=["New"], commit="0123456789")
+    given = {"status": Mock(offer=offer), "work": print}
+    assert "standby" not in examine(node, [], update_muster, given).preview()
+    standby.choose(node, ATTIC)
+    assert "The standby follows" in examine(node, [], update_muster, given).preview()
 
 
 def test_removal_is_needed_only_if_there_is_a_standby(node) -> None:

@@ -15,14 +15,6 @@ matches:
     sentences:
       - remove the standby
       - entferne den Ersatzrechner
-  - intent: show_standby
-    sentences:
-      - what happens if the control node dies?
-      - What do I lose if the control node dies
-      - who takes over
-      - is the standby up to date?
-      - Was passiert, wenn der Steuerrechner ausfällt?
-      - gibt es einen Ersatzrechner
   - intent: cluster
     sentences:
       - cluster status

@@ -164,7 +164,10 @@ def _of_programs(settings: Settings, operation: Operation) -> list[Text]:
 
 
 def _declared(operation: Operation, pins: Values) -> dict[str, Any]:
-    """A command would ignore a pin that is no parameter, and every other entrance refuse it."""
+    """Return the pins, or raise TypeError if one is not a declared parameter.
+
+    The command line would ignore such a pin, and every other entrance would refuse it.
+    """
     known = {each.name for each in (*operation.public, *operation.filled)}
     if unknown := sorted(pins.keys() - known):
         raise TypeError(f"The preview of {operation.name} pins undeclared parameters: {unknown}")
@@ -200,7 +203,10 @@ def _change(operation: Operation, on: object, values: Values, *, is_early: bool)
 def _with_job_pinned(
     settings: Settings, operation: Operation, values: Values, look: Callable[[], Change]
 ) -> tuple[Change, list[str]]:
-    """The state is read first, so that a change during the look outdates the preview too."""
+    """Run the preview, and return its change with the job's basis.
+
+    The basis is read first, so that a change during the preview also outdates it.
+    """
     if not operation.job_parameter:
         return look(), []
     before, change = basis.Bases(settings), look()

@@ -92,7 +92,7 @@ async def find(
 
 
 def _page(application: Application) -> str | None:
-    """The label of the port behind its name, if that is published."""
+    """The label of the application's web port, if that port is published."""
     found = (x for x in application.ports if (x.service, x.target) == web_port(application))
     return next((f"port_{each.published}" for each in found if each.published), None)
 

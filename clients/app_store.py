@@ -47,7 +47,7 @@ _FAILURES = (OSError, EOFError, RuntimeError, ValueError, zipfile.BadZipFile, zl
 
 @dataclass(frozen=True)
 class _File:
-    """`version` changes with the content."""
+    """A file of the store. `version` changes with its content."""
 
     version: str
     open: Callable[[], IO[bytes]]
@@ -157,7 +157,7 @@ def _by_folder(files: Files, *, icons: bool) -> Files:
 
 
 def _read(files: Files, known: Listing) -> Listing:
-    """`known` with the applications that the files have now."""
+    """Update the `known` listing from the files, parsing only those that have changed."""
     texts, pictures = _by_folder(files, icons=False), _by_folder(files, icons=True)
     if len(texts) > MAX_APPLICATIONS:
         raise ValueError(f"it has more than {MAX_APPLICATIONS} applications, the limit")

@@ -56,7 +56,10 @@ class VolumeRestic(Restic):
 
     @contextmanager
     def _undone_if_full(self) -> Iterator[None]:
-        """restic writes a key first, and never creates a repository where it finds one."""
+        """Remove the keys of a half-created repository if the disk was full.
+
+        restic writes a key first, and refuses to create a repository where it finds one.
+        """
         try:
             yield
         except RepositoryFull:

@@ -198,7 +198,7 @@ def _placing(settings: Settings, request: Request, planned: Plan) -> Placing:
 
 
 def _check_space(settings: Settings, planned: Plan, placing: Placing, target: Machine) -> None:
-    """A restore in place unpacks beside the present files. Ask before any job stops."""
+    """Check the free space before any job stops: a restore in place unpacks beside the files."""
     backup, volume = planned.backup, planned.after
     if backup and volume == planned.before and not planned.is_deleted:
         folder, route = RemoteFolder(settings, target, volume.path), placing.route(volume.name)

@@ -101,7 +101,7 @@ class MissedBackup(WorkerThread):
             self._was_away = False
 
     def save_withdrawal(self) -> None:
-        """One try for each revocation or mute that no backup has. Raises MusterError."""
+        """Start one backup for a revocation or mute that no backup has yet. Raises MusterError."""
         asked = backup_wanted.since(self._settings.home)
         if asked is None or asked == self._granted or not repository.is_configured(self._settings):
             return

@@ -316,7 +316,10 @@ def _shared_agent_data() -> None:
 
 @pytest.fixture(scope="session", autouse=True)
 def _no_data_in_the_users_folder(tmp_path_factory: pytest.TempPathFactory) -> Iterator[None]:
-    """A home's local backup repository lies outside of the home. Started programs inherit this."""
+    """Point XDG_DATA_HOME at a temporary folder, also for child processes.
+
+    A home's local backup repository goes there, outside the home.
+    """
     with pytest.MonkeyPatch.context() as patch:
         patch.setenv("XDG_DATA_HOME", str(tmp_path_factory.mktemp("user-data")))
         yield

@@ -71,9 +71,11 @@ class Calls:
         return reply
 
     async def _at_home(self, move: Move, *, is_missed: bool) -> str | None:
-        """Make the household's calls in order, up to one that fails. With a question, make none:
-        they stay in the thread without a result, for the answer to complete. A turn that
-        `is_missed` leaves the last request as it is, so that the owner can try again.
+        """Make the household's calls in order, stopping at the first failure.
+
+        With a question, none is made: the calls stay in the thread without a result, for the answer
+        to complete. A turn that `is_missed` keeps the last request, so that the owner can try
+        again.
         """
         turn, calls = self.turn, move.plan.steps if move.plan else ()
         turn.meta["intent"] = calls[0].tool if calls else "dialogue"
@@ -96,7 +98,7 @@ class Calls:
         return "\n".join(filter(None, replies)) or None
 
     async def _exactly(self, found: Match | Ambiguity | None) -> str | None:
-        """Run what the owner has said in so many words, which may answer the last question."""
+        """Run an exactly matched command, which may be the answer to the last question."""
         sentence, asked = self.sentence, self.sentence.thread.question
         if sentence.typed and (reply := await (await self._approvals()).by_name(sentence.typed)):
             return reply
@@ -234,7 +236,10 @@ class Calls:
         return "\n".join(filter(None, texts)) or None
 
     async def _call(self, tool: str, made: Made) -> str | None:
-        """What a tool cannot answer is left to a model, if there is one."""
+        """Call a tool through the gate.
+
+        None leaves a turn that the tool cannot answer to a model.
+        """
         turn, sources, arguments = self.turn, self.sentence.sources, made.call.arguments
         if tool == "recall" and not turn.by_operator and sources.model_answers():
             return None
@@ -336,7 +341,7 @@ class Calls:
 def repeated(
     sentence: Sentence, found: Match | Ambiguity | None
 ) -> tuple[Match | None, Sequence[Approval]]:
-    """The command `found`, or else the one after a yes, and the approvals that it repeats."""
+    """The command `found`, or else the one after a yes, and the open approvals that it repeats."""
     here, agreed = asked_in(sentence.turn.conversation, sentence.waiting), _YES.match(sentence.text)
     if here and found is None and agreed:
         found = matched(sentence, sentence.text[agreed.end() :])

@@ -59,7 +59,7 @@ async def meaning_of(sentence: Sentence) -> Interpretation | None:
 
 
 def _of(source: Source, is_misread: Callable[[Sentence], Awaitable[bool]]) -> Check:
-    """A check of how one source reads the sentence. A variant has had it as its own sentence."""
+    """Make a check for the candidates of one source. Variants were already checked on their own."""
 
     async def check(candidate: Candidate, sentence: Sentence) -> bool:
         return candidate.source is source and not candidate.variant and await is_misread(sentence)
@@ -188,9 +188,9 @@ def _is_for_many(step: Match, site: Site) -> bool:
 
 
 async def _dropped(candidate: Candidate, sentence: Sentence) -> list[str]:
-    """The words that a guessed look at many machines has not read, and that may select fewer.
+    """The words that a guessed read-only call ignores, but that may narrow down its machines.
 
-    Such a word qualifies, or the look's examples lack it.
+    These are qualifiers, and words that the intent's examples lack.
     """
     look, site = candidate.call, sentence.site
     is_guess = candidate.source in GUESSING and _is_broad(candidate, site)

@@ -166,7 +166,7 @@ def second_opinion(
 
 
 def is_for_the_stores(candidates: Sequence[Candidate], topic: Topic, now: Circumstances) -> bool:
-    """Whether no tool has a turn that may ask about the household, which a model would invent."""
+    """Whether a turn that no tool takes may be about the household, where a model would invent."""
     outcome = decide(candidates, topic, now).outcome
     if topic.names_fleet or isinstance(outcome, Act):
         return False
@@ -229,7 +229,10 @@ def _is_about_the_fleet(topic: Topic, now: Circumstances) -> bool:
 
 
 def _resembles_task(topic: Topic, now: Circumstances) -> bool:
-    """With a small model, a faint likeness and no other sign is for its talk lane to judge."""
+    """Whether a turn resembles a task for the fleet closely enough.
+
+    With a small model, a faint likeness without any other sign is left to its talk lane.
+    """
     has_sign = topic.has_fleet_words or topic.is_order or now.follows_fleet
     must_be_clear = now.follows_talk or (now.plans and not has_sign)
     return topic.task >= (_CLEAR_TASK if must_be_clear else _LIKELY_TASK)

@@ -58,9 +58,9 @@ async def guesser_of(sentence: Sentence, vetoed: Match | None = None) -> Guesser
 
 
 async def placed(sentence: Sentence, guesser: Guesser, *, is_unknown: bool = False) -> Guesser:
-    """The guesser, told whether the turn is about the household and names nothing of the fleet.
+    """Tell the guesser whether the turn is about the household and names nothing of the fleet.
 
-    A turn that `is_unknown` has already got an "I don't know".
+    `is_unknown` means that the turn has already been answered with "I don't know".
     """
     text, topic = sentence.text, await topic_of(sentence)
     if topic.has_fleet_words or topic.is_for_the_fleet:

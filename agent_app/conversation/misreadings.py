@@ -66,7 +66,10 @@ async def only_asks(sentence: Sentence) -> bool:
 
 
 async def is_forbidden(sentence: Sentence) -> bool:
-    """Whether a viewer's question needs SSH by its template. The registry may answer it too."""
+    """Whether a viewer's question matches a template that needs SSH.
+
+    The registry may be able to answer it instead.
+    """
     found = sentence.command
     needs_ssh = isinstance(found, Match) and is_like_ssh(found.tool or "")
     return needs_ssh and not sentence.turn.by_operator
@@ -131,7 +134,7 @@ def has_rival(matcher: Matcher, text: str, step: Match | Ambiguity, gist: Gist) 
 
 
 async def has_respelt_a_thing(sentence: Sentence) -> bool:
-    """Whether "where is the ladder" may have been taken for a question about the leader."""
+    """Whether spelling correction may have changed a real word: "ladder" to "leader"."""
     words, things = await sentence.words(), glossary().words.get(sentence.language, ())
     respelt = [word for word in phrase(sentence.text) if words.respelt(word) != word]
     is_a_thing = any(word in things for word in respelt)

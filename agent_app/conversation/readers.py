@@ -61,7 +61,7 @@ async def read(sentence: Sentence) -> list[Candidate]:
 
 
 async def _undoes_at_home(sentence: Sentence) -> bool:
-    """Whether a bare "undo" means the household's last change, of which a model may not know."""
+    """Whether a bare "undo" means the last household change, which a model may not know about."""
     is_bare = is_only("<undo>", sentence.text, beside=f"{MARKERS}|<regrets>")
     found = await _dialogue(sentence) if is_bare else None
     return bool(found and found.call and found.call.tool == UNDO)
@@ -82,7 +82,7 @@ async def is_exact(sentence: Sentence) -> bool:
 
 
 async def _challenge(sentence: Sentence) -> Candidate | None:
-    """A machine's name that confirms a destructive request."""
+    """Read a machine's name that is typed to confirm a destructive request."""
     return Candidate(Source.LITERAL, sentence.command) if sentence.typed else None
 
 
@@ -107,7 +107,7 @@ async def _attached(sentence: Sentence) -> str | None:
 
 
 async def _free_text(sentence: Sentence) -> Candidate | None:
-    """A template that keeps the owner's words, which no other reader may split or reword."""
+    """Read a template with free text, which no other reader may split or reword."""
     found = sentence.command
     is_worded = found and (has_text_templates(found.tool) or not sentence.is_short)
     # The "it" of "forget it" is no machine.
@@ -124,7 +124,7 @@ async def _arithmetic(sentence: Sentence) -> Candidate | None:
 
 
 async def _note(sentence: Sentence) -> Candidate | None:
-    """A dictated note, or a statement of what a machine is called."""
+    """Read a dictated note, or a statement of what a machine is called."""
     text = sentence.text
     if not (sentence.turn.by_operator and await _is_freely_worded(sentence)):
         return None
@@ -162,7 +162,7 @@ async def _shortened_command(variant: Sentence) -> Candidate | None:
 
 
 async def _dialogue(sentence: Sentence) -> Candidate | None:
-    """Several requests, references, follow-ups, and answers to a question for a value."""
+    """Read multiple requests, references, follow-ups, and answers to a question for a value."""
     if not sentence.is_short and not sentence.is_variant:
         return None
     found, thread = await _command(sentence), sentence.thread
@@ -197,8 +197,9 @@ async def _application(sentence: Sentence) -> Candidate | None:
 
 
 def _new_application(sentence: Sentence) -> Match | None:
-    """Running an unknown job means a new application, unless the sentence is about a job file:
-    an agent on the cluster cannot see those.
+    """Read "run NAME" for an unknown job as a request for a new application.
+
+    A sentence about a job file is excluded, because an agent on the cluster cannot see those files.
     """
     found = sentence.command
     if sentence.is_variant or not isinstance(found, Match) or found.intent != "deploy_job":
@@ -209,7 +210,7 @@ def _new_application(sentence: Sentence) -> Match | None:
 
 
 async def _agreement(sentence: Sentence) -> Candidate | None:
-    """A yes that repeats the request which waits: "yes, restart it"."""
+    """Read a yes that repeats the waiting request: "yes, restart it"."""
     again, approvals = repeated(sentence, None) if sentence.is_short else (None, ())
     return Candidate(Source.LITERAL, again) if approvals else None
 
@@ -238,12 +239,12 @@ async def _classifier(sentence: Sentence) -> Candidate | None:
 
 
 async def _loose_template(sentence: Sentence) -> Candidate | None:
-    """A doubted template still answers best if no other reader is sure: "There is no lab-9"."""
+    """Fall back to a doubted template if no other reader is sure: "There is no lab-9"."""
     return Candidate(Source.LOOSE_TEMPLATE, sentence.command) if sentence.command else None
 
 
 async def _quoted_error(sentence: Sentence) -> Candidate | None:
-    """An error message that the manual explains."""
+    """Read a pasted error message that the manual explains."""
     text = sentence.text
     if not _ERROR.search(text):
         return None

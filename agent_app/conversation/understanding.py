@@ -82,7 +82,7 @@ class HandOver:
 
 @dataclass
 class _Case:
-    """A turn on its way. `guesser` exists once its likeliest look has been sought."""
+    """The working state of one turn. `guesser` is set once its likeliest call has been sought."""
 
     sentence: Sentence
     now: Circumstances
@@ -158,7 +158,7 @@ class Understanding:
         return await self._settle(case)
 
     async def answer_anew(self, sentence: Sentence, left: HandOver) -> Reply:
-        """Answer a turn that a model has left, as if that model had never had it."""
+        """Answer a turn that a model has handed over, as if that model had never seen it."""
         sentence = sentence.answering(Question())
         if isinstance(left.lane, Action):
             return await self.answer(sentence)
@@ -184,7 +184,7 @@ class Understanding:
         return Action(await self._briefer.outline(turn)) if has_lane else None
 
     def _after_early_choices(self, sentence: Sentence) -> Sentence:
-        """The choices that were shown while a model thought stay open if it was interrupted."""
+        """Keep the choices open that were shown during a model's turn, if that was interrupted."""
         conversation = sentence.turn.conversation
         before, shown = self._early.get(conversation, (sentence.turn, Question()))
         if not before.answered.is_set():
@@ -261,7 +261,10 @@ class Understanding:
         return outcome
 
     async def _instead_of_talk(self, case: _Case, topic: Topic) -> Outcome | None:
-        """Keep a turn near the household from talk, and a plain statement from the fleet's menu."""
+        """Replace the usual outcome for an unsure turn, if it needs that.
+
+        A turn about the household must not go to talk, nor a plain statement to the fleet's menu.
+        """
         sentence, now = case.sentence, case.now
         if any(each.is_sure for each in case.candidates) or REPEATS in sentence.turn.meta:
             return None
@@ -410,7 +413,7 @@ async def _is_for_a_tool(sentence: Sentence) -> bool:
 
 
 async def _other_choices(case: _Case, taken: Candidate) -> list[Choice]:
-    """They stay under "I don't know", and under a guess that does not ask for a value."""
+    """The alternatives to offer below "I don't know", or below a guess that asks for no value."""
     if taken.meta.get("intent") == UNKNOWN:  # "are my photos safe?" may ask about the backups
         guesser = await guesser_of(case.sentence)
         return other_choices(await placed(case.sentence, guesser, is_unknown=True), None)
@@ -426,7 +429,7 @@ def _objects(text: str) -> bool:
 
 
 async def _as_unclear(sentence: Sentence) -> Exchange:
-    """An exchange without steps. A job that the sentence names is its subject."""
+    """The exchange for an unclear turn: no steps, and any job that it names as its subject."""
     tokens = await sentence.tokens()
     jobs = [] if values(tokens, Kind.SELECTION) else values(tokens, Kind.JOB)
     subject = ("job", jobs[0]) if jobs else None

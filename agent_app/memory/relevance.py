@@ -94,12 +94,12 @@ class Question:
         return 1 in self._weights.values() and same == {*self._weights}
 
     def is_covered_by(self, memory: str) -> bool:
-        """Whether it has two telling words or more, and a memory has all of them."""
+        """Whether the question has at least two significant words, and a memory has all of them."""
         telling = {*self._telling}
         return len(telling) > 1 and telling <= {*self.shared(memory), *self._translated(memory)}
 
     def is_met_by(self, memory: str) -> bool:
-        """Whether a memory has each telling word or a synonym, in any language: "lend", "lent"."""
+        """Whether a memory has each significant word or a synonym, in any language or form."""
         known, shared = _senses_in(memory)[1], self.shared(memory)
 
         def is_there(word: str) -> bool:
@@ -111,11 +111,11 @@ class Question:
         return bool(self._telling) and all(map(is_there, self._telling))
 
     def is_mentioned_in(self, memory: str) -> bool:
-        """Whether a memory has one of its telling words."""
+        """Whether a memory has one of the question's significant words."""
         return not {*self.shared(memory), *self._translated(memory)}.isdisjoint(self._telling)
 
     def has(self, word: str) -> bool:
-        """Whether this is one of its content words."""
+        """Whether a word is one of the question's content words."""
         return fold(word) in self._weights
 
     @property

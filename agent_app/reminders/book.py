@@ -59,9 +59,9 @@ class Reminders:
     people: People | None = None
 
     async def listing(self, owner: str | None) -> list[Reminder]:
-        """An owner's: ringing ones first, paused last, else by time.
+        """An owner's reminders: ringing ones first, paused ones last, the others by time.
 
-        With None, everybody's but those of household keys.
+        With None, those of all owners except household keys.
         """
         found = await self.store.execute(
             "SELECT * FROM reminders WHERE coalesce(owner = ?, owner NOT GLOB 'household:*') "
@@ -71,7 +71,7 @@ class Reminders:
         return [*map(rows.reminder_in, found)]
 
     async def managed(self, owner: str | None) -> list[Reminder]:
-        """The `listing`, and then those that this owner has set for others and that still wait."""
+        """The `listing`, followed by the pending reminders that this owner has set for others."""
         own = await self.listing(owner)
         found = await self.store.execute(
             "SELECT * FROM reminders WHERE sender != '' AND NOT is_message AND due_at IS NOT NULL "
@@ -93,7 +93,10 @@ class Reminders:
         raise localized(UnknownReminder, "reminder-unknown")
 
     async def add(self, kind: Kind, when: str, text: str, **fields: str | bool) -> Reminder:
-        """`fields` are its `owner`, `conversation` and `language`, and perhaps `is_alarm`."""
+        """Store a new timer or reminder.
+
+        `fields` are its `owner`, `conversation` and `language`, and perhaps `is_alarm`.
+        """
         now, given = self.now(), {"id": 0, "kind": kind, "text": self._checked(text)} | fields
         return await self._insert(changes.timed(Reminder.model_validate(given), when, now), now)
 
@@ -120,7 +123,7 @@ class Reminders:
         ring: datetime | None = None,
         is_snooze: bool = False,
     ) -> Reminder:
-        """Give it another time, as `changes.timed` or `changes.snoozed` do, or another text."""
+        """Change a reminder's text, or its time as `changes.timed` or `changes.snoozed` do."""
         renamed = {} if text is None else {"text": self._checked(text)}
 
         def change(stored: Reminder, now: datetime) -> Reminder:
@@ -160,7 +163,7 @@ class Reminders:
         ]
 
     async def ring_due(self) -> None:
-        """Begin the ring of each that is due, and move each series to the site's time zone."""
+        """Start ringing each due reminder, and move each series to the site's time zone."""
         now = self.now()
 
         def advance(connection: sqlite3.Connection) -> list[tuple[str, Reminder]]:
@@ -196,7 +199,10 @@ class Reminders:
 
 
 def _make_room(connection: sqlite3.Connection, owner: str) -> None:
-    """Rings that nobody dismisses must neither pile up nor block new ones."""
+    """Enforce the limit on pending reminders, and delete the oldest undismissed rings beyond it.
+
+    Undismissed rings are counted separately, so that they never block a new reminder.
+    """
     waiting = "(due_at IS NOT NULL OR seconds_left IS NOT NULL)"
     counting = f"SELECT count(*) FROM reminders WHERE owner = ? AND {waiting}"  # noqa: S608 - ours
     if connection.execute(counting, (owner,)).fetchone()[0] >= MOST:
@@ -216,7 +222,10 @@ def _stored(connection: sqlite3.Connection, number: int, now: datetime) -> Remin
 
 
 def _in_the_sites_zone(row: sqlite3.Row, now: datetime) -> Reminder:
-    """A series keeps its times of day when the zone changes. A ring that is due stays due."""
+    """A row's reminder, rescheduled if the site's zone has changed.
+
+    A series keeps its times of day, and a ring that is due stays due.
+    """
     reminder = rows.reminder_in(row)
     is_due = reminder.due_at is not None and reminder.due_at <= now
     return reminder if is_due or row["zone"] == str(now.tzinfo) else changes.planned(reminder, now)
@@ -225,7 +234,7 @@ def _in_the_sites_zone(row: sqlite3.Row, now: datetime) -> Reminder:
 def _advanced(
     connection: sqlite3.Connection, row: sqlite3.Row, now: datetime
 ) -> tuple[str, Reminder]:
-    """Store what has become of a row by now, and return it with its signal."""
+    """Bring a row up to `now` and store it; return the signal to publish and the reminder."""
     before = after = _in_the_sites_zone(row, now)
     if before.due_at and before.due_at <= now:
         after = changes.rung(before, now, rows.moment(row["rung_until"]))

@@ -65,7 +65,7 @@ def _moment(text: str, now: datetime) -> datetime:
 
 
 def _written(moment: datetime, zone: str, language: str) -> str:
-    """A time in a zone, or without one as the time here."""
+    """Word a time in `zone`, or as the local time if `zone` is empty."""
     moment = moment.astimezone(ZoneInfo(zone)) if zone else moment
     values = {"time": f"{moment:%H:%M}", "day": _day(moment, language)}
     if not zone:

@@ -169,7 +169,10 @@ class ListTools(ToolSet):
 async def _answered(
     run: Callable[[Arguments, Caller], Awaitable[ToolResult]], given: Arguments, caller: Caller
 ) -> ToolResult:
-    """Words that cannot be read are a result, because an error marks the turn as untrusted."""
+    """Run a list tool, turning unclear words into a failed result.
+
+    An exception would mark the turn as untrusted.
+    """
     try:
         return await run(given, caller)
     except _Unclear as error:

@@ -128,7 +128,7 @@ def make_tools(memory: Memory, zone: Callable[[], tzinfo] = lambda: UTC) -> list
 
 
 async def _whole(memory: Memory, fact: str, caller: Caller) -> str:
-    """The answer to a question that the stores could not answer needs that question's subject."""
+    """Complete a fact with the subject of the unanswered question that it replies to."""
     if not (last := await memory.remarks.last_turn(caller)).found_no_answer:
         return fact
     before = await memory.remarks.last_turn(caller, skip=1)
@@ -157,7 +157,7 @@ async def _store(memory: Memory, new: str, old: Fact | None, caller: Caller) -> 
 
 
 async def _meant(memory: Memory, wanted: str, caller: Caller) -> _Told:
-    """What a request to forget is about. Raises ToolFailed if that is nothing, or unclear."""
+    """What a request to forget refers to. Raises ToolFailed if that is nothing or is unclear."""
     if number := _NUMBER.fullmatch(wanted):
         return _Told([await memory.get(int(number[1]))])
     if takes_back(wanted):
@@ -233,7 +233,7 @@ def _offer_to_forget(fact: Fact, language: str) -> ToolResult:
 
 
 def _beginning(text: str) -> str:
-    """Enough to recognise what was forgotten. The answer is stored, so it must not repeat it."""
+    """The first words of a forgotten text. The answer is stored, so it must not quote all of it."""
     words = text.split()
     return f"{literal(' '.join(words[: min(_MOST_SHOWN_WORDS, len(words) - 1)]))} …".lstrip()
 

@@ -162,7 +162,10 @@ class ReminderTools(ToolSet):
         return ToolResult(ok=True, text="\n".join(texts))
 
     async def _add(self, kind: Kind, request: Request, caller: Caller, **more: Any) -> ToolResult:
-        """Store it, or ask for its time. The text then waits, and is not read for a time again."""
+        """Store a timer or reminder, or ask for its time.
+
+        The text is kept for the answer, and is not searched for a time again.
+        """
         _require_untainted(caller)
         when, text, unused = request
         asks, text_key = ("duration", "name") if kind == "timer" else ("when", "text")
@@ -197,7 +200,7 @@ class ReminderTools(ToolSet):
         return {"owner": owner, "conversation": caller.conversation}
 
     async def _remove(self, found: Sequence[Meant], caller: Caller) -> ToolResult:
-        """Delete each, or skip its named rings."""
+        """Delete each reminder, or only skip its rings if particular ones were named."""
         answers = self._answers(caller)
         left = await self._reminders.apply({each.reminder.id: _removal(each) for each in found})
         texts = (
@@ -212,7 +215,10 @@ class ReminderTools(ToolSet):
         return await self._reminders.managed(owner_of(caller.role, caller.requester))
 
     async def _meant(self, which: str, caller: Caller) -> list[Meant]:
-        """Those that a change may be about. Raises InvalidRequest for none, with what there is."""
+        """The reminders that `which` may mean.
+
+        If none, raises InvalidRequest with the existing ones.
+        """
         _require_untainted(caller)
         own = await self._own(caller)
         if found := names.meant(which, own, self._reminders.now()):
@@ -220,7 +226,7 @@ class ReminderTools(ToolSet):
         raise InvalidRequest(self._answers(caller).none_of(own))
 
     async def _timers(self, which: str, caller: Caller, *, are_paused: bool) -> list[Reminder]:
-        """The timer that is meant, or all; if possible among those in this state."""
+        """The timer that is meant, or all timers, preferring those whose state is `are_paused`."""
         timers = [e for e in await self._meant(which, caller) if e.reminder.kind == "timer"]
         if not timers:
             raise localized(
@@ -232,7 +238,10 @@ class ReminderTools(ToolSet):
         return [each.reminder for each in chosen]
 
     def _one(self, found: Sequence[Meant], caller: Caller) -> Meant:
-        """The only one, or the only one that rings. Otherwise it asks which."""
+        """The only match, or the only one that rings.
+
+        Otherwise asks the caller which one is meant.
+        """
         if len(likely := _ringing(found) or found) == 1:
             return likely[0]
         choices = [each.reminder for each in found]

@@ -109,7 +109,7 @@ def deploy_expert(
 
 
 def _with_new_volume(cluster: Cluster, change: Change, job: str, machine: Machine) -> Change:
-    """Promise that Nomad keeps running, or let the guard see whether its server can be spared."""
+    """Pin that Nomad keeps running, or else declare its restart so that the guard checks it."""
     from catalogue.applications.previews.placing import restarts_nomad  # noqa: PLC0415 - slow
     from fleet.cluster import servers  # noqa: PLC0415
 

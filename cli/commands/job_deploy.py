@@ -234,7 +234,7 @@ def deploy(
 
 
 def _expected_summary(loaded: Settings, application: Application) -> Summary:
-    """Before its machine is known, all folders that it writes count as backed up."""
+    """The summary before a machine is chosen, assuming that all written folders are backed up."""
     from catalogue.applications.previews.placing import summary
     from fleet.applications.compose.backup_choices import undecided, with_defaults
 
@@ -254,7 +254,7 @@ def _answered(file: JobFile, plan: JobPlan) -> JobFile:
 
 
 def _show_summary(summary: Summary, *, may_be_root: bool, err: bool) -> None:
-    """Raises InvalidRequest."""
+    """Print the summary. Raises InvalidRequest if the job would be root without approval."""
     typer.echo(summary.text("en"), err=err)
     if summary.root and not may_be_root:
         raise InvalidRequest(

@@ -70,7 +70,10 @@ def list_machines(
 def _listed(
     loaded: Settings, now: datetime, *, retired: bool
 ) -> tuple[list[Machine], dict[str, str]]:
-    """The machines, and by id the states to print. Only the registry knows a stale installation."""
+    """The machines, and the state to print for each id.
+
+    While a machine is installing, the registry is read: only it shows a stale installation.
+    """
     from clients.status import fetch_machines
     from fleet.machines.states import MachineState
 

@@ -106,7 +106,7 @@ class JobFile(Frozen):
         )
 
     def with_closed(self, closed: Closed) -> JobFile:
-        """The job with so much of its application closed."""
+        """A copy of the job file with its application's `closed` set."""
         application = self.application and self.application.model_copy(update={"closed": closed})
         return self.model_copy(update={"application": application})
 
@@ -236,7 +236,7 @@ def from_stream(stream: BinaryIO, folders: Sequence[Path]) -> JobFile:
 
 
 def _refuse_command(text: str) -> None:
-    """Many applications' guides show `docker run`, which Nomad would try to parse."""
+    """Refuse a pasted `docker run` command, which Nomad would otherwise try to parse."""
     if _DOCKER_RUN.search(text) and not (_HAS_SERVICES.search(text) or _HAS_JOB.search(text)):
         raise localized(InvalidRequest, "job-file-is-command")
 

@@ -20,7 +20,7 @@ _MAX_SPARE = 5 * 2**30
 
 
 def is_standard() -> bool:
-    """Whether this computer has one from its start, as a control node does."""
+    """Whether this computer comes with a folder for the local repository, like a control node."""
     return os.path.isdir(control_node.BACKUPS)
 
 

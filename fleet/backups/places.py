@@ -73,7 +73,7 @@ def dies_with(repository: Repository, machine: Machine | None, disk: str) -> boo
 
 
 def is_there(settings: Settings, repository: Repository, fleet: Sequence[Machine]) -> bool:
-    """False if its machine is dead or replaced, or its disk is missing."""
+    """Whether a repository still exists: its machine is alive, and its disk is present."""
     if repository.is_own and control_node.addresses() and not local.is_standard():
         return True  # the agent cannot see it while it is a job
     if repository.folder:

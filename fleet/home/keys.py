@@ -141,7 +141,7 @@ def is_operator(requester: str) -> bool:
 
 
 def _folded(name: str) -> str:
-    """Names are kept in lower case, which is also how earlier versions look them up."""
+    """A key's name as it is stored: in lower case, which is how earlier versions look it up."""
     return unicodedata.normalize("NFC", name.strip().lower())
 
 

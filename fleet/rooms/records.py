@@ -118,7 +118,10 @@ def limit_to(path: Path, later: str) -> None:
 
 
 def leave_behind(home: Path, machine_id: str) -> None:
-    """Tie the rooms of Muster's own computer to that machine, or another microphone would open."""
+    """Tie the rooms of Muster's own computer to the former control node.
+
+    Otherwise they would open the microphone of the new one.
+    """
     stored = read_or_warn(home, home / FILE, list[Room]) or ()
     if any(room.machine is None for room in stored):
         tied = [room.model_copy(update={"machine": room.machine or machine_id}) for room in stored]

@@ -198,9 +198,9 @@ def _carry_companions(saved: Path, present: dict[Path, Path], companions: list[S
 
 
 def _withdraw_access(home: Path, saved: Path) -> None:
-    """A damaged list of keys does not show which were revoked, so none of them comes back.
+    """Revoke all keys, or mute all rooms, in the copy if the present file is damaged.
 
-    Likewise, all rooms are muted.
+    A damaged file does not show what was revoked, so nothing may come back.
     """
     if is_damaged(home, NAMED_KEYS):
         revoke_all(saved / NAMED_KEYS)

@@ -121,7 +121,7 @@ def _save(settings: Settings, step: work.Steps, *, prunes: bool) -> Saved:
 
 
 def _keep_local(settings: Settings) -> None:
-    """A failure must not cost the backup in the other repository."""
+    """Maintain the local repository. A failure is only logged, so the other backup still runs."""
     try:
         local.keep_up(settings, _fleet(settings))
     except (MusterError, OSError) as error:

@@ -63,7 +63,7 @@ def check_move(settings: Settings, machine: Machine, fleet: Sequence[Machine] = 
 
 
 def ready_address(machine: Machine) -> str:
-    """Raises InvalidRequest unless the machine is ready."""
+    """The machine's address. Raises InvalidRequest unless the machine is ready."""
     if machine.state is not MachineState.READY or not machine.address:
         raise refusal("move-not-ready", machine=machine.name)
     return machine.address

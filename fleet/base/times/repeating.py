@@ -170,7 +170,7 @@ def _at_times(rule: Rule, minutes: list[int], said: Said, interval: int) -> Rule
 
 
 def _dated(exceptions: tuple[Said, ...]) -> tuple[Said, ...]:
-    """Those that are single days or weeks, unlike "except Sundays" and "except in August"."""
+    """The exceptions for single days or weeks, unlike "except Sundays" or "except in August"."""
     lasting = ({"weekdays"}, {"is_weekend"}, {"months"})
     return tuple(each for each in exceptions if each.given not in lasting)
 

@@ -80,7 +80,7 @@ class Lifecycle:
         guard: Guard = lambda _: None,
         keeps_nomad: bool = False,
     ) -> None:
-        """An image keeps its digest, unless `newer` has another.
+        """Deploy a job file. An image keeps its digest unless `newer` has another for it.
 
         With `keeps_nomad`, the preview has promised a new volume without a restart of Nomad.
         """

@@ -157,7 +157,10 @@ class Backup:
         return result
 
     def _with_copies(self, scan: Scan) -> Message | None:
-        """None if other entries change too. Nothing of these passes remains then."""
+        """Back up with a short pause that only copies the changing files.
+
+        Returns None, and discards these passes, if other entries change too.
+        """
         tried, snapshot = set[str](), self._relay.snapshot
         for attempt in range(_MOST_COPIES):
             scan = self._scan() if attempt else scan
@@ -170,7 +173,7 @@ class Backup:
         return None
 
     def _pass_over_copies(self, scan: Scan, paths: Collection[str]) -> bool:
-        """Whether the new snapshot is of one instant."""
+        """Run restic with the copies mounted; return whether the snapshot is consistent."""
         others, folder = self._tree.without(paths), self._relay.spool / "copies"
         shutil.rmtree(folder, ignore_errors=True)
         folder.mkdir()
@@ -191,7 +194,10 @@ class Backup:
     def _copy(
         self, scan: Scan, paths: Collection[str], folder: Path, others: Scan
     ) -> tuple[bool, int | None]:
-        """Pause. Return whether the copies have all that may be changing, and the fingerprint."""
+        """Pause the jobs, and copy the paths.
+
+        Returns whether the copies include all that may be changing, and the fingerprint.
+        """
         part, limit = self._tree.only(paths), self._pause["seconds"]
         cgroups, rest = self._cgroups(scan), sum(others.versions.values())
         self._link.ask("pause", is_over=False)

@@ -97,7 +97,10 @@ class RemoteFolder:
         return self.run_restic(request, _no_answers, Space.model_validate)
 
     def fingerprint(self, left_out: Collection[str]) -> int | None:
-        """Equals that of the last backup if nothing has changed since. None if it is unknown."""
+        """The folder's fingerprint; None if it is unknown.
+
+        It equals that of the last backup if nothing has changed since.
+        """
         request: Message = {"action": "look", "cache": self.cache}
         request["left_out"] = [*map(folder_of, left_out)]
         return self.run_restic(request, _no_answers, lambda done: done.get("fingerprint"))

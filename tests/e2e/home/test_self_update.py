@@ -199,7 +199,7 @@ class TestControlNode:
         assert _OWNERS_NOTE in (node.root / "opt/muster/site/inventory/static.yaml").read_text()
         assert before == possessions(node)
 
-    def test_it_goes_back_to_the_release(self, node: Node) -> None:
+    def test_rollback_returns_to_the_release(self, node: Node) -> None:
         before = possessions(node)
         node.agent("POST", "/api/lists/items", node.chat_key(), {"items": "bread"})
         node.inside("muster", "self", "rollback", "--yes", timeout=_SECONDS)
@@ -341,7 +341,7 @@ def test_up_starts_again_in_its_terminal_and_keeps_its_laboratory(tmp_path: Path
     assert 2 == library_in(tmp_path / "clone/.venv")
 
 
-def test_a_family_keeps_its_things_from_the_release_back_and_forth(tmp_path: Path) -> None:
+def test_a_familys_data_survives_an_update_from_the_release_and_back(tmp_path: Path) -> None:
     def wait_for_start(times: int) -> None:
         def has_started() -> bool:
             assert up.poll() is None, log.read_text()

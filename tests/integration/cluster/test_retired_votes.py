@@ -183,7 +183,7 @@ def test_a_server_replaced_beside_a_quorum_has_no_vote_until_it_is_taken_back(pc
 
 
 def without_jobs(status):
-    """These Nomad agents are no clients."""
+    """The status without `runs_jobs`, since these Nomad agents are not clients."""
     members = tuple(each.model_copy(update={"runs_jobs": None}) for each in status.members)
     return status.model_copy(update={"members": members})
 

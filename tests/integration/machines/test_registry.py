@@ -464,7 +464,7 @@ def test_a_provisioning_that_nobody_began_fails_no_machine_that_others_work_on(
 
 
 def test_what_has_the_machine_is_not_superseded(registry: Registry) -> None:
-    """An old, retried provisioning waits for the newer one that runs, and is the one to go."""
+    """An old, retried provisioning that waits for a newer, running one is the one superseded."""
     _, token = add(registry)
     boots = [report(), report(NEXT_BOOT), report("33333333-3333-4333-8333-333333333333")]
     old, working, new = (accepted(registry, token, boot) for boot in boots)

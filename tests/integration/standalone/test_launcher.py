@@ -76,7 +76,7 @@ def fake_venv(checkout: Path, script: str) -> None:
     python.chmod(0o755)
 
 
-def test_debians_python_installs_the_locked_one_and_gives_way_to_it(checkout: Path):
+def test_debians_python_installs_the_locked_one_which_then_replaces_it(checkout: Path):
     """As in the update from 0.7.0, whose `.venv` is made from Debian's Python."""
     venv, lock = checkout / ".venv", checkout / "standalone/launcher" / locked_python.LOCK.name
     subprocess.run(["/usr/bin/python3", "-m", "venv", "--without-pip", venv], check=True)

@@ -88,7 +88,7 @@ def test_the_home_explains_why_it_does_not_run(tmp_path, job, doing, status, exp
         (drains.request, {"health": "dead", "is_stopped": True}, "dead"),
     ],
 )
-def test_on_a_drained_machine_it_waits(tmp_path, drain, job, expected):
+def test_an_application_on_a_drained_machine_waits(tmp_path, drain, job, expected):
     record(settings := Settings(home=tmp_path), "films", "nas")
     drain(settings, FLEET[0])
     found = JobReport(state=JOB.model_copy(update=job), obstacles=("no machine",))

@@ -122,7 +122,7 @@ def test_relative_words_count_from_the_real_day(start: str, end: str, days: int)
     assert dates.count({"start": start, "end": end}, TODAY, "en").startswith(f"{days} days")
 
 
-def test_a_unit_alone_is_one_of_it() -> None:
+def test_a_unit_without_a_number_means_one() -> None:
     assert "1 US cup = 16 US tablespoons" == units.convert("cups", "tbsp", "en")
 
 

@@ -104,7 +104,7 @@ def test_a_machine_that_stays_away_gets_one_next_step():
     rounds = list(watch((HOUR + 60, gone), (20, seen(replace(WAITS, why="starting"), SMALL))))
     at_first = "d: offline, so the pooled model big waits for d while small answers"
     assert [at_first] == [each.line for each in rounds[10]]
-    _, item = rounds[-5]
+    _, item = rounds[-5]  # the first phase's last entry: the final 20 s yield four
     assert item.text.startswith("The pooled model big has stopped, because it needs d. small answ")
     assert "To do without d: muster model place" == item.remedy
     assert [] == rounds[-1]
@@ -122,7 +122,7 @@ def test_a_pool_without_room_is_a_condition_until_it_starts(tmp_path):
     resting, stopped = pool_pauses.without_room(settings), Job(POOL, "model")
     views = (seen(j, SMALL, resting=resting) for j in (stopped, replace(stopped, why="starting")))
     rounds = list(watch((HOUR, next(views)), (20, next(views))))
-    (item,) = rounds[-5]
+    (item,) = rounds[-5]  # the first phase's last entry: the final 20 s yield four
     assert "big is stopped, because it no longer fits or starts on the machines. small" in item.text
     assert [] == rounds[-1]
 

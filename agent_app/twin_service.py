@@ -62,7 +62,7 @@ class _Exit:
             self._taken.set_result(HandOver(self._lane, keyword_in(answer)))
 
     async def taken(self) -> HandOver | None:
-        """Wait for the end of the model's answer; None if that is the end of the turn."""
+        """Wait for the model; return its hand-over, or None if it answered the turn."""
         answered = asyncio.create_task(self._turn.answered.wait())
         try:
             await asyncio.wait([self._taken, answered], return_when=asyncio.FIRST_COMPLETED)

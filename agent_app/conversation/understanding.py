@@ -74,7 +74,7 @@ Reply = str | Briefing | Action | Talk
 
 @dataclass(frozen=True)
 class HandOver:
-    """A model has left a turn: the talk lane with a `keyword`, or the action lane by failing."""
+    """A model gave up a turn: the talk lane with a `keyword`, or the action lane by failing."""
 
     lane: Talk | Action
     keyword: str
@@ -335,7 +335,7 @@ class Understanding:
         return Action(await briefer.outline(turn)) if case.now.talks else await briefer.brief(turn)
 
     async def _decline(self, case: _Case) -> str:
-        """Without a model, only a memory answers talk."""
+        """Answer talk without a model: from a stored memory, or else say that a model is needed."""
         turn, guesser = case.sentence.turn, await guesser_of(case.sentence, case.vetoed)
         if guesser.is_recalled:
             return await self._ask(case)

@@ -192,7 +192,7 @@ class ReminderTools(ToolSet):
         return ToolResult(ok=True, text=text, data={"reminder": added.model_dump(mode="json")})
 
     def _place(self, name: str, caller: Caller) -> dict[str, str]:
-        """Whose it is and where it rings: the caller's own, unless it is for another person."""
+        """A new reminder's owner and conversation: the caller's, unless it is for someone else."""
         owner = owner_of(caller.role, caller.requester)
         person = recipient(self._reminders.people, name, caller) if name else None
         if person and person.owner != caller.requester:

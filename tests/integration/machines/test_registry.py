@@ -463,7 +463,7 @@ def test_a_provisioning_that_nobody_began_fails_no_machine_that_others_work_on(
     assert MachineState.FAILED == state(registry)
 
 
-def test_what_has_the_machine_is_not_superseded(registry: Registry) -> None:
+def test_the_running_provisioning_is_not_superseded(registry: Registry) -> None:
     """An old, retried provisioning that waits for a newer, running one is the one superseded."""
     _, token = add(registry)
     boots = [report(), report(NEXT_BOOT), report("33333333-3333-4333-8333-333333333333")]

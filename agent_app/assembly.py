@@ -49,7 +49,7 @@ from agent_app.pipeline.tool_calls import ModelTools
 from agent_app.records import Caller, Message, Reach, Role
 from agent_app.reminders.book import Reminders
 from agent_app.reminders.people import People
-from agent_app.reminders.ringing import Ringer
+from agent_app.reminders.ringing import Ringer, expected_rooms
 from agent_app.routing.router import Router
 from agent_app.routing.rules import Vector
 from agent_app.runs.task_log import TaskLog
@@ -334,7 +334,11 @@ async def _start(stack: AsyncExitStack, services: Services, follow_ups: FollowUp
     await stack.enter_async_context(repeating(partial(report_approvals, services, set()), 3))
     await stack.enter_async_context(repeating(partial(cancel_denied_schedules, services), 30))
     ringer = Ringer(
-        services.reminders, services.conversations.tell, services.api.notify, services.speakers
+        services.reminders,
+        services.conversations.tell,
+        services.api.notify,
+        services.speakers,
+        await asyncio.to_thread(expected_rooms, settings, services.reminders.now()),
     )
 
     async def dismiss(caller: Caller) -> str | None:

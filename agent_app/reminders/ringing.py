@@ -5,7 +5,8 @@ key, so a crash between the two steps neither loses nor doubles it.
 """
 
 import asyncio
-from collections.abc import Awaitable, Callable, Collection, Sequence
+from collections.abc import Awaitable, Callable, Collection, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from typing import Any
@@ -14,6 +15,9 @@ from agent_app.records import Caller, room_conversation
 from agent_app.reminders.book import Reminders, is_person, owner_of
 from agent_app.reminders.reminder import Reminder, Ring, announcement, for_chat, is_untrusted, title
 from fleet.base.messages import join_and, translate
+from fleet.home.settings import Settings
+from fleet.home.state.reading import DamagedFile
+from fleet.rooms import records as rooms
 
 RING = "reminder"
 """In the meta of a ring's notice: the reminder's id."""
@@ -31,18 +35,27 @@ def rings_aloud(reminder: Reminder, room: str, now: datetime) -> bool:
     return is_fresh and reminder.conversation == room_conversation(room)
 
 
+def expected_rooms(settings: Settings, now: datetime) -> dict[str, datetime]:
+    """The rooms that connect after a start of the agent, and until when to wait for them."""
+    with suppress(DamagedFile):  # then none connects
+        return {name: now + RINGS_FOR for name, x in rooms.read(settings).items() if not x.muted}
+    return {}
+
+
 @dataclass(frozen=True)
 class Ringer:
     """`tell` posts a notice in a conversation, and `notify` queues a notification by its key.
 
     `rooms` is a live view of those that can ring. Their notifications wait until the ring is over,
-    and so are never sent for one that was stopped.
+    and so are never sent for one that was stopped. Rooms that are `expected` count as well, each
+    until its time: what was missed while Muster was off rings before they have connected.
     """
 
     reminders: Reminders
     tell: Callable[[str, str, dict[str, Any]], Awaitable[None]]
     notify: Callable[[str, str], Awaitable[None]]
     rooms: Collection[str] = ()
+    expected: Mapping[str, datetime] = field(default_factory=dict)
     _retries: dict[str, datetime] = field(default_factory=dict)
 
     async def ring(self) -> None:
@@ -56,7 +69,9 @@ class Ringer:
     async def send_notifications(self) -> None:
         """A job of its own, so that an unreachable API delays no ring. Raises MusterError."""
         for each, ring in await self.reminders.owing("owes_notification"):
-            is_aloud = any(rings_aloud(each, room, self.reminders.now()) for room in self.rooms)
+            now = self.reminders.now()
+            coming = [room for room, until in self.expected.items() if now < until]
+            is_aloud = any(rings_aloud(each, room, now) for room in (*self.rooms, *coming))
             if not (is_aloud or is_person(each.owner)):
                 await self.notify(_key(each, ring), self._notification(each, ring))
                 await self.reminders.delivered(each, ring, "owes_notification")

@@ -62,10 +62,13 @@ def test_a_timer_rings_until_stop_and_nothing_else_is_kept(play: Play) -> None:
             assert "lovely" not in str(client.received("user-transcription"))
 
             ringer = Ringer(book, AsyncMock(), notify, agent.services.speakers)
-            await ringer.send_notifications()
+            starting = replace(ringer, rooms=(), expected={"kitchen": book.now() + RINGS_FOR})
+            for heard in (ringer, starting):
+                await heard.send_notifications()
             notify.assert_not_called()
             later = replace(book, now=lambda: datetime.now(UTC) + RINGS_FOR)
-            for unheard in (replace(ringer, rooms=()), replace(ringer, reminders=later)):
+            overdue = replace(starting, expected={"kitchen": book.now()})
+            for unheard in (overdue, replace(ringer, reminders=later)):
                 await book.store.execute("UPDATE reminders SET owes_notification = 1")
                 await unheard.send_notifications()
             assert 2 == notify.call_count

@@ -166,6 +166,14 @@ entries:
   e2e/household/test_household_seeds.py:
     shard: household
     covers: [applications, backups, cluster, cluster-roles, health, volumes, updater, fencing, addresses]
+  e2e/household/test_restore_beside_servers.py:
+    shard: household
+    covers: [control-node-install, fencing, votes]
+  e2e/household/test_standby.py:
+    shard: household
+    alone: true
+    covers: [fencing, move, standalone/standby/, "*/*standby*.py", "*/*/*standby*.py", monitor/cut_off.py,
+             tasks/home/control_node/, flows/steps/cluster/former_agent.py]
   e2e/kernel/test_real_kernel.py:
     shard: kernel
     covers: [cluster-roles, roles/compose/, roles/docker/, "*/*/*data_disk.py", roles/common/files/muster_data_disk.py,

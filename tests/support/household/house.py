@@ -65,8 +65,10 @@ class House:
 
     @property
     def node(self) -> Node:
-        found = machine.get_machine(self.lab, self.control)
-        leased = replace(found, address=self.address(self.control))
+        return self.node_of(self.control)
+
+    def node_of(self, pc: str) -> Node:
+        leased = replace(machine.get_machine(self.lab, pc), address=self.address(pc))
         return Node(self.lab, leased, self.laptop.folder)
 
     @property

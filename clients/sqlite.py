@@ -49,6 +49,11 @@ def execute(copy: Path, statements: Sequence[str]) -> None:
                 connection.execute(statement)
 
 
+def tables(database: Path) -> set[str]:
+    with _opened(database) as connection:
+        return {name for (name,) in connection.execute("SELECT name FROM sqlite_schema")}
+
+
 def values(database: Path, table: str) -> set[str]:
     """The contents of a table that has one column."""
     with _opened(database) as connection:

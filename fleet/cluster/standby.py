@@ -58,8 +58,8 @@ class Takeover(Frozen):
 def chosen(settings: Settings, fleet: Sequence[Machine]) -> Machine | None:
     """The standby, unless there is none or it is retired. Raises DamagedFile."""
     choice = read_json(settings.home, settings.home / CHOICE, Choice)
-    able = (each for each in fleet if each.can_be_managed)
-    return next((each for each in able if choice and each.id == choice.machine), None)
+    named = (each for each in fleet if choice and each.id == choice.machine)
+    return next((each for each in named if each.can_be_managed), None)
 
 
 def choose(settings: Settings, machine: Machine | None) -> None:

@@ -95,15 +95,24 @@ def after_restore(database: Database, now: datetime) -> list[str]:
         "registry": [
             "UPDATE grants SET revoked_at = :now WHERE claimed_at IS NULL AND revoked_at IS NULL"
         ],
-        # Without their arguments, which may hold a secret that only the agent could mask.
-        "agent": [
-            "UPDATE approvals SET state = 'void', arguments = '{}', result = "
-            "'Muster has gone back to an earlier state, so it may have run. Look before you ask "
-            "again.' WHERE state IN ('open', 'approved', 'running')"
-        ],
         "prefect": [
             "DELETE FROM flow_run WHERE state_type IN ('PENDING', 'RUNNING', 'CANCELLING') "
             "OR (state_type = 'SCHEDULED' AND next_scheduled_start_time <= :now)"
         ],
     }
     return [each.replace(":now", at) for each in statements.get(database.name, ())]
+
+
+def void_approvals(backup: Path) -> None:
+    """Close the open approvals in a backup, since their calls may have run after it was made.
+
+    Their arguments go too: they may hold a secret that only the agent could mask.
+    """
+    copy = copy_path(backup, "agent", "sqlite")
+    if copy.exists() and "approvals" in sqlite.tables(copy):
+        void = (
+            "UPDATE approvals SET state = 'void', arguments = '{}', result = 'Muster has gone "
+            "back to an earlier state, so it may have run. Look before you ask again.' "
+            "WHERE state IN ('open', 'approved', 'running')"
+        )
+        sqlite.execute(copy, [void])

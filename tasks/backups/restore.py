@@ -29,7 +29,7 @@ from fleet.home.settings import Settings
 from standalone.base.atomic_files import atomic_write
 from standalone.base.errors import BackupFailed
 from tasks.backups import access, convert, postgresql, work
-from tasks.backups.databases import Database, after_restore, copy_path, databases_of
+from tasks.backups.databases import Database, after_restore, copy_path, databases_of, void_approvals
 from tasks.backups.fetch import InFolder, InRepository
 from tasks.backups.local import retire_kit
 from tasks.backups.plan import PREVIOUS, Plan, check_fit, make_plan
@@ -89,6 +89,7 @@ def restore(
         _stop_writers(settings, held, stopped, step)
         with step("prepare the new state"):
             _prepare_databases(settings, manifest, folder)
+            void_approvals(folder)
             # What a move or a standby brings is the latest state, whatever an earlier attempt left.
             _keep_withdrawals(settings, backup, manifest, folder, newest, is_latest=is_latest)
             if source.repository:

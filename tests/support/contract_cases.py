@@ -121,7 +121,9 @@ CASES = {
         _VOLUME | {"machine": "node-4"},
         "wiki --to node-4",
         fakes=_planned(
-            backup=SimpleNamespace(id="0a1b", time=_NOW, volume="nas/wiki", size=1, left_out=())
+            backup=SimpleNamespace(
+                id="0a1b", time=_NOW, volume="nas/wiki", size=1, left_out=(), is_frequent=False
+            )
         ),
     ),
     "move_volume": Case(_VOLUME | {"machine": "node-4"}, "wiki --to node-4", fakes=_planned()),

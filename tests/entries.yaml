@@ -174,6 +174,9 @@ entries:
     alone: true
     covers: [fencing, move, standalone/standby/, "*/*standby*.py", "*/*/*standby*.py", monitor/cut_off.py,
              tasks/home/control_node/, flows/steps/cluster/former_agent.py]
+  e2e/household/test_standby_upkeep.py:
+    shard: household
+    covers: [updater, runtime/console/, flows/keep_standby.py, monitor/standby_feed.py, tasks/home/move/]
   e2e/kernel/test_real_kernel.py:
     shard: kernel
     covers: [cluster-roles, roles/compose/, roles/docker/, "*/*/*data_disk.py", roles/common/files/muster_data_disk.py,

@@ -36,10 +36,11 @@ def _text(written: bytes) -> str:
 
 @dataclass
 class Console:
-    """The person's side of `terminal`."""
+    """The person's `side` of `terminal`. Another process gets `tty` instead."""
 
     terminal: Terminal
     side: int
+    tty: int
     written: bytes = b""
 
     def press(self, keys: bytes = b"\r") -> None:
@@ -61,7 +62,7 @@ class Console:
 def pseudo_console() -> Iterator[Console]:
     side, other = os.openpty()
     try:
-        yield Console(Terminal(other, other), side)
+        yield Console(Terminal(other, other), side, other)
     finally:
         os.close(side)
         os.close(other)

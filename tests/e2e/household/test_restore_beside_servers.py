@@ -15,9 +15,7 @@ pytestmark = [pytest.mark.long, pytest.mark.root, pytest.mark.timeout(2 * 3600)]
 @pytest.fixture
 def home(tmp_path: Path) -> Iterator[Household]:
     with three_servers.empty_house(tmp_path) as (house, air):
-        three_servers.set_up_two(house)
-        three_servers.add_third(house)
-        three_servers.add_room(house)
+        three_servers.set_up_three(house)
         yield Household(house, air)
 
 

@@ -1,6 +1,6 @@
-"""A control node and two members, all three the cluster's servers, and a room on a member."""
+"""Households whose control node was installed from a clone, with one or two members."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import closing, contextmanager
 from pathlib import Path
 
@@ -8,10 +8,11 @@ import yaml
 
 from fleet.base.checksums import sha256_of
 from fleet.home.settings import Settings
-from lab.control_node import MODELS_FOLDER
+from lab.control_node import MODEL, MODELS_FOLDER
 from lab.proxy_process import ensure_proxy
 from lab.wheels import WHEELS, bring_wheels
 from runtime.up.laboratory.cluster_programs import ensure_consul, ensure_nomad
+from runtime.up.laboratory.control_agent import bring_models, expert_packages
 from tests.support.backups import keep_kit
 from tests.support.control_node import NAME
 from tests.support.fake_house import FakeHouse, fake_house, fit_fake_card
@@ -26,19 +27,16 @@ from tests.support.waiting import wait_for
 ROOM = "kitchen"
 PATIENCE = 90
 """Seconds of silence before a takeover; the least that Muster allows."""
-# What would need the Internet, or a language model.
-_OFFLINE = {
-    "provisioning_api_compiler": False,
-    "provisioning_api_embeddings": False,
-    "provisioning_api_settings": {
-        "local_expert": False,
-        "embedder": "off",
-        "offline": True,
-        "models_folder": MODELS_FOLDER,
-        "connect_timeout": 30,
-        "start_timeout": 600,
-        "takeover_after": PATIENCE,
-    },
+# These would need the Internet.
+_OFFLINE = {"provisioning_api_compiler": False, "provisioning_api_embeddings": False}
+_SETTINGS = {
+    "local_expert_model": MODEL,
+    "embedder": "off",
+    "offline": True,
+    "models_folder": MODELS_FOLDER,
+    "connect_timeout": 30,
+    "start_timeout": 600,
+    "takeover_after": PATIENCE,
 }
 
 
@@ -64,8 +62,12 @@ def buy_pc(house: House, pc: str, hostname: str = "") -> None:
     house.laptop.offer_cluster_programs(node)
 
 
-def clone_muster(house: House, pc: str) -> None:
-    variables: dict[str, object] = dict(_OFFLINE)
+def clone_muster(house: House, pc: str, *, with_model: bool = False) -> None:
+    settings = _SETTINGS | {"local_expert": with_model}
+    variables: dict[str, object] = {**_OFFLINE, "provisioning_api_settings": settings}
+    if with_model:
+        bring_wheels(house.lab, house.node_of(pc).machine, also=expert_packages())
+        bring_models(house.lab, house.node_of(pc).machine)
     for name, ensure in (("consul", ensure_consul), ("nomad", ensure_nomad)):
         variables[f"{name}_file"] = f"/srv/{name}"
         variables[f"{name}_file_sha256"] = sha256_of(ensure(house.lab))
@@ -73,47 +75,39 @@ def clone_muster(house: House, pc: str) -> None:
     (house.root(pc) / "root/muster/inventory/group_vars/all.yml").write_text(yaml.dump(variables))
 
 
-def install_control_node(house: House) -> None:
+def set_up_two(house: House) -> None:
+    """The control node is the only server, and has a language model. OTHER has the backups."""
+    _set_up(house, [OTHER], servers=1, with_model=True)
+
+
+def set_up_three(house: House) -> None:
+    """All three are servers. OTHER has the backups, and KEEPER the room."""
+    _set_up(house, [OTHER, KEEPER], servers=3, with_model=False)
+    fit_fake_card(house.lab, KEEPER, ROOM)
+    house.muster("room", "add", ROOM, "--on", KEEPER, "--yes")
+
+
+def _set_up(house: House, members: Sequence[str], *, servers: int, with_model: bool) -> None:
+    for pc in NAME, *members:
+        buy_pc(house, pc)
     publish_checkout(house.source)
-    clone_muster(house, NAME)
+    clone_muster(house, NAME, with_model=with_model)
     house.on(NAME, "muster/muster control-node install --no-boot-files --yes")
     house.control = NAME
-    house.muster("cluster", "create", "--servers=1", "--yes")
-
-
-def add_member(house: House, pc: str) -> None:
-    def is_ready() -> bool:
-        (state,) = (each["state"] for each in house.node.machines() if each["name"] == pc)
-        assert "failed" != state, house.on(house.control, "cat /var/lib/muster/TODO.md")
-        return "ready" == state
-
-    house.on(pc, house.muster("machine", "add", pc, "--json")["command"])
-    wait_for(f"{pc} to be ready", is_ready, SECONDS)
-
-
-def set_up_two(house: House) -> None:
-    """The control node is the only server, and OTHER has the backups."""
-    for pc in NAME, OTHER:
-        buy_pc(house, pc)
-    install_control_node(house)
-    add_member(house, OTHER)
-    house.muster("backup", "setup", "--yes")
+    _add_members(house, members)
+    house.muster("cluster", "create", f"--servers={servers}", "--yes")
+    house.muster("backup", "setup", "--on", OTHER, "--yes")
     keep_kit(house.muster)
-    make_key(house)
-
-
-def make_key(house: House) -> None:
     made = house.muster("key", "create", "tablet", "--role=operator", "--yes", "--json")
     house.laptop.key = made["key"]
 
 
-def add_third(house: House) -> None:
-    """KEEPER joins, and all three become servers."""
-    buy_pc(house, KEEPER)
-    add_member(house, KEEPER)
-    house.muster("cluster", "create", "--servers=3", "--yes")
+def _add_members(house: House, pcs: Sequence[str]) -> None:
+    def are_ready() -> bool:
+        states = {each["state"] for each in house.node.machines()}
+        assert "failed" not in states, house.on(house.control, "cat /var/lib/muster/TODO.md")
+        return {"ready"} == states
 
-
-def add_room(house: House) -> None:
-    fit_fake_card(house.lab, KEEPER, ROOM)
-    house.muster("room", "add", ROOM, "--on", KEEPER, "--yes")
+    for pc in pcs:
+        house.on(pc, house.muster("machine", "add", pc, "--json")["command"])
+    wait_for("the members to be ready", are_ready, SECONDS)

@@ -3,6 +3,7 @@
 import asyncio
 import hashlib
 import os
+import re
 import shutil
 import subprocess
 import sys
@@ -10,6 +11,7 @@ import tempfile
 from collections.abc import Iterator
 from functools import partial
 from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
+from importlib.metadata import packages_distributions
 from pathlib import Path
 from threading import Thread
 
@@ -161,6 +163,42 @@ def test_a_failed_set_up_is_not_taken_for_a_whole_one(checkout: Path, command: s
     assert "pip could not install" in run(checkout, command, code=1, PATH=f"{tools}:/usr/bin")
     assert for_tests == (checkout / ".venv/pins.txt").read_text().count("# For tests.")
     assert not (checkout / ".venv/base.stamp").exists()
+
+
+@pytest.mark.skipif(os.geteuid() != 0, reason="a laboratory needs root")
+@pytest.mark.parametrize(
+    ("words", "builds"),
+    [
+        ("up --lab 1 --check", True),
+        ("up --lab=12", True),
+        ("up --cluster", True),
+        ("up", False),
+        ("up --lab 0", False),
+        ("up --lab 1 --lab-kind pc", False),
+        ("up --lab 1 --site other", False),
+        ("up --lab 1 --help", False),
+        ("chat --lab 1", False),
+    ],
+)
+def test_the_laboratorys_base_is_begun_during_the_set_up(checkout: Path, words: str, builds: bool):
+    """The build inherits a descriptor of the pipe, so the output ends only after it."""
+    shutil.copy(PRODUCT / "constraints.txt", checkout)
+    fake_venv(checkout, 'case "$*" in *base_system*) echo "the base, for $3" >&5 ;; esac')
+    (checkout / ".venv/bin/mmdebstrap").symlink_to("/bin/true")
+    (checkout / ".venv/bin/sleep").symlink_to("/bin/false")  # it would hold the pipe too
+    command = ["sh", "-c", 'echo $$; exec "$0" "$@" 5>&1', checkout / "muster", *words.split()]
+    path = {"PATH": f"{checkout}/.venv/bin:{_DEBIANS_PATH}"}
+    pid, *lines = subprocess.check_output(command, env=path, text=True).splitlines()
+    assert [f"the base, for {pid}"] * builds == lines
+
+
+def test_the_base_needs_only_the_packages_that_the_launcher_installs_first():
+    code = "import sys, runtime.up.laboratory.base_system; print(*sys.modules)"
+    loaded = subprocess.check_output([sys.executable, "-c", code], cwd=PRODUCT, text=True).split()
+    owners = packages_distributions()
+    needed = {name for module in loaded if module[0] != "_" for name in owners.get(module, ())}
+    first = (PRODUCT / "muster").read_text().partition("few=")[2].partition("==")[0]
+    assert {name.replace("_", "-") for name in needed} <= {*re.findall(r"[a-z-]+", first)}
 
 
 def test_packages_that_up_has_loaded_are_not_changed(checkout: Path):

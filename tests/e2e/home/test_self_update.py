@@ -379,13 +379,32 @@ def test_a_familys_data_survives_an_update_from_the_release_and_back(tmp_path: P
         family.check_the_next_update(before)
 
 
+def install_tool(folder: Path, package: str, **settings: object) -> Laptop:
+    laptop = Laptop(folder, folder / "bin/muster", **settings)
+    folders = {"UV_TOOL_DIR": folder / "tools", "UV_TOOL_BIN_DIR": laptop.command.parent}
+    folders |= {"UV_CACHE_DIR": Settings().cache_dir / "uv", "UV_PYTHON": sys.executable}
+    command = [sys.executable, "-m", "uv", "tool", "install", "--quiet", package]
+    subprocess.run(command, env=laptop.options["env"] | folders, check=True)
+    return laptop
+
+
+@pytest.mark.parametrize("kind", ["wheel", "git"])
+def test_a_package_reaches_a_ready_machine(tmp_path: Path, url: str, kind: str) -> None:
+    require_laboratory()
+    publish_checkout(source := tmp_path / "source")
+    package = f"git+{url}"
+    if kind == "wheel":
+        build = [sys.executable, "-m", "pip", "wheel", "--quiet", "--no-deps", "-w", "../dist", "."]
+        subprocess.run(build, cwd=source, check=True)
+        (package,) = map(str, tmp_path.glob("dist/*.whl"))
+    laptop = install_tool(tmp_path, package, AGENT=True, AGENT_PORT=free_port(), LOCAL_EXPERT=False)
+    shutil.rmtree(source)
+    assert "lab-1 is ready" in laptop.run("up", "--lab=1", "--check")
+
+
 def test_a_tool_of_uv_is_updated_and_rolled_back(tmp_path: Path, url: str) -> None:
     first, venv = publish_first(source := tmp_path / "source"), tmp_path / "tools/muster"
-    laptop = Laptop(tmp_path, tmp_path / "bin/muster")
-    folders = {"UV_TOOL_DIR": venv.parent, "UV_TOOL_BIN_DIR": laptop.command.parent}
-    folders |= {"UV_CACHE_DIR": Settings().cache_dir / "uv", "UV_PYTHON": sys.executable}
-    command = [sys.executable, "-m", "uv", "tool", "install", "--quiet", f"git+{url}"]
-    subprocess.run(command, env=laptop.options["env"] | folders, check=True)
+    laptop = install_tool(tmp_path, f"git+{url}")
     laptop.run("machine", "add", "attic")
     good = publish_good(source)
     laptop.run("self", "update", "--yes")

@@ -16,6 +16,7 @@ from fleet.base.web.problems import (
     BodyTooSlow,
     Problems,
 )
+from fleet.home.active import NotActive
 from fleet.home.keys import Forbidden, UnknownKey
 from standalone.base.errors import (
     InvalidRequest,
@@ -105,6 +106,7 @@ STATUS: Mapping[type[MusterError], int] = {
     clients.ServiceUnreachable: 503,
     errors.NoExpert: 503,
     errors.NoEmbedder: 503,
+    NotActive: 503,
     SetupFailed: 503,
     StorageFailed: 503,
     NoAnswerInTime: 504,

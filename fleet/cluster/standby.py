@@ -7,6 +7,7 @@ from typing import Literal
 
 from fleet.base.frozen import Frozen
 from fleet.cluster import servers
+from fleet.home import active
 from fleet.home.settings import Settings
 from fleet.home.state.reading import read_json, read_or_warn
 from fleet.machines.cluster_label import LABEL
@@ -67,6 +68,11 @@ def choose(settings: Settings, machine: Machine | None) -> None:
         (settings.home / CHOICE).unlink(missing_ok=True)
     else:
         atomic_write(settings.home / CHOICE, Choice(machine=machine.id).model_dump_json())
+
+
+def may_have_taken_over(settings: Settings) -> bool:
+    """Whether the standby may be the active Muster now, and have revoked keys that work here."""
+    return (settings.home / CHOICE).exists() and not active.may_speak(settings)
 
 
 def former(settings: Settings) -> set[str]:

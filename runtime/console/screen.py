@@ -15,7 +15,8 @@ import httpx
 
 from clients.http_check import answers
 from fleet.backups import page_restore
-from fleet.cluster import takeover_texts
+from fleet.cluster import standby, takeover_texts
+from fleet.home import active
 from fleet.home.console_link import ConsoleLink
 from fleet.home.control_node import SETTINGS, STANDBY
 from fleet.home.local_keys import read_key
@@ -105,6 +106,8 @@ def serve(terminal: Terminal, load: Callable[[], Settings], goes_on: Callable[[]
             if standing_by := status.read():
                 attend_standby(terminal, settings, standing_by)
                 continue
+            if standby.may_have_taken_over(settings):
+                active.require_active(settings)
             blocked = obstacle(settings)
             terminal.show(blocked or _present_page(settings))
             if b"\n" in terminal.keys(_REFRESH_SECONDS) and not blocked:

@@ -25,6 +25,8 @@ from agent_app.web.problems import Closed, KeyNeeded, TooManyFailures, WrongPlac
 from fleet.base.host.followed_addresses import present_url
 from fleet.base.host.listening import is_loopback
 from fleet.base.web.problems import Answer, respond
+from fleet.cluster import standby
+from fleet.home import active
 from fleet.home.keys import Key, Keyring, digest_of
 from fleet.home.settings import Settings
 from standalone.base.errors import InvalidRequest, MusterError
@@ -208,7 +210,9 @@ class Access:
         has_ended = holder.session is not None and not (
             self._sign_ins and self._sign_ins.holder_of_digest(holder.session)
         )
-        return None if has_ended else self._keys.get(holder.key_id)
+        if has_ended or standby.may_have_taken_over(self._settings):
+            return None
+        return self._keys.get(holder.key_id)
 
     def _is_own_host(self, name: str) -> bool:
         # Any device can point a .local name at loopback, where an open agent asks for no key.
@@ -230,6 +234,8 @@ class Access:
             raise wrong
         if _is_for_everybody(scope):
             return None
+        if standby.may_have_taken_over(settings):
+            active.require_active(settings)
         if is_open(settings):
             return self._keys.authenticate(sent_key(headers) or "") or LOCAL
         if _is_signing_in(scope) and "authorization" not in headers:

@@ -25,7 +25,7 @@ condition-took-over-remedy = { $waiting ->
        *[0] {""}
     }Wähle einen neuen Ersatzrechner: muster control-node standby NAME
 condition-took-over-remedy-back = { $subject } ist als Mitglied zurück und kann der neue Ersatzrechner werden: muster control-node standby { $subject }
-condition-cut-off = Dieser Steuerrechner erreicht weder seinen Router noch seine Rechner. Sein Ersatzrechner hat vielleicht übernommen, deshalb ändert er nichts, und seine Räume schweigen.
+condition-cut-off = Dieser Steuerrechner erreicht weder seinen Router noch seine Rechner. Sein Ersatzrechner hat vielleicht übernommen, deshalb ändert er nichts, lässt niemanden hinein, und seine Räume schweigen.
 condition-cut-off-remedy = Prüfe sein Kabel, den Switch und den Router. Ist das Netz zurück, macht er von selbst weiter oder tritt zurück, falls der Ersatzrechner übernommen hat.
 remedy-refresh-standby = Ersatzrechner aktualisieren
 remedy-make-standby = Zum Ersatzrechner machen

@@ -25,7 +25,7 @@ condition-took-over-remedy = { $waiting ->
        *[0] {""}
     }Choose a new standby: muster control-node standby NAME
 condition-took-over-remedy-back = { $subject } is back as a member, and can be the new standby: muster control-node standby { $subject }
-condition-cut-off = This control node reaches neither its router nor its machines. Its standby may have taken over, so it changes nothing and its rooms are silent.
+condition-cut-off = This control node reaches neither its router nor its machines. Its standby may have taken over, so it changes nothing, lets nobody in, and its rooms are silent.
 condition-cut-off-remedy = Check its cable, the switch and the router. Once the network is back, it goes on by itself, or steps down if the standby has taken over.
 remedy-refresh-standby = Refresh the standby
 remedy-make-standby = Make it the standby

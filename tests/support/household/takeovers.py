@@ -139,7 +139,7 @@ class Household:
         finally:
             has_ended.set()
             watcher.join()
-        assert [] == faults
+        assert not faults, faults
 
     def check(self) -> None:
         house, phone = self.house, self.phone

@@ -12,6 +12,7 @@ from anyio.from_thread import start_blocking_portal
 from playwright.sync_api import Browser, Page, expect
 
 from fleet.cluster import standby
+from fleet.home import active
 from fleet.machines.records import Machine
 from fleet.machines.registry import machines
 from tests.support.application_site import ApplicationSite, application_site
@@ -42,6 +43,7 @@ def shared(tmp_path_factory: pytest.TempPathFactory) -> Iterator[ApplicationSite
 def node(shared: ApplicationSite) -> ApplicationSite:
     standby.choose(shared.settings, None)
     (shared.settings.home / standby.TAKEOVER).unlink(missing_ok=True)
+    (shared.settings.home / active.FILE).unlink(missing_ok=True)
     shared._prefect.reset()
     return shared
 
@@ -116,6 +118,27 @@ def test_after_a_takeover_the_old_pc_is_offered_as_the_standby(
     press(item, "Make it the standby")
     approve(page)
     assert ("keep-standby", {"machine": "lab-2"}) == started(node)
+
+
+@pytest.mark.parametrize(
+    ("standing", "reason"),
+    [
+        (active.Standing(is_cut_off=True), "Its standby may have taken over"),
+        (active.Standing(successor=active.Term(number=2, host="lab-2")), "moved to lab-2"),
+    ],
+)
+def test_nobody_is_let_in_while_the_standby_may_have_revoked_their_key(
+    node: ApplicationSite, page: Page, standing: active.Standing, reason: str
+) -> None:
+    stand_by(node.settings, machine(node, "lab-2"), is_armed=True)
+    active.write(node.settings.home, standing)
+    with pytest.raises(httpx.HTTPStatusError, match="503"):
+        call(node, "GET", "reminders")
+    page.reload()
+    expect(page.locator("body")).to_contain_text(reason)
+    active.write(node.settings.home, active.Standing())
+    page.reload()
+    page.wait_for_selector("#state.good")
 
 
 @pytest.mark.parametrize(

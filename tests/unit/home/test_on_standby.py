@@ -14,7 +14,8 @@ import typer
 
 from cli.commands.take_over import take_over
 from cli.control_node import handover, standby_takeover
-from fleet.home import control_node
+from fleet.cluster import standby
+from fleet.home import active, control_node
 from fleet.home.settings import Settings
 from runtime.console import screen
 from standalone.base.errors import InvalidRequest, SetupFailed
@@ -162,3 +163,10 @@ def test_the_screen_takes_over_only_after_a_confirmation(watch, console) -> None
 def test_the_screen_offers_no_key_while_the_control_node_answers(console) -> None:
     status.write(ALIVE)
     assert "take over" not in " ".join(console.shows("cellar answers"))
+
+
+def test_the_former_control_nodes_screen_says_where_muster_is(watch, console) -> None:
+    (watch.settings.home / standby.CHOICE).touch()
+    active.write(watch.settings.home, active.Standing(successor=active.Term(host="attic")))
+    status._FILE.unlink()
+    assert "Muster has moved to attic" in " ".join(console.shows("cannot offer a sign-in"))

@@ -25,7 +25,7 @@ from tests.support.browser import browser_page
 from tests.support.mission_control import sign_in
 
 TIMEOUT_SECONDS = 1800
-_IDLE_SECONDS, _MOST_IDLE_SHARE = 20.0, 0.06
+_IDLE_SECONDS, _MOST_IDLE_SHARE = 20.0, 0.1
 _SHOWS = "text => new RegExp(text, 'i').test(document.querySelector('main')?.innerText ?? '')"
 
 

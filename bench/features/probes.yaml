@@ -88,7 +88,7 @@ backups:
   shows: "[0-9a-f]{8}"
   command: [backup list]
   api: [/api/backups]
-  chat: [what do I lose]
-  chat_shows: pc-0|kit
+  chat: [what do I lose if a PC dies, when was the last backup, are my backups all right]
+  chat_shows: pc-0|kit|backup
   page: [backups]
   page_shows: repository

@@ -71,7 +71,8 @@ def test_the_standby_gets_the_models_and_starts_nothing(home: Household) -> None
     home.make_standby(OTHER)
     found = home.house.on(OTHER, "find /var/cache/muster/moved-models -type f")
     assert all(each in found for each in (".gguf", "whisper", "piper")), found
-    assert "inactive" == home.house.on(OTHER, "systemctl is-active muster.target || :")
+    units = "muster-api muster-agent muster-expert muster-prefect muster-worker"
+    assert {"inactive"} == set(home.house.on(OTHER, f"systemctl is-active {units} || :").split())
 
 
 def test_it_idles_cheaply(home: Household) -> None:

@@ -82,13 +82,11 @@ runs:
   api: [/api/runs]
   chat: [show the last runs, list the runs, which runs were there]
   page: [activity/runs]
-backups:
+backups:  # The chat answers only for machines that have joined.
   usual: 4
   unit: backups
   shows: "[0-9a-f]{8}"
   command: [backup list]
   api: [/api/backups]
-  chat: [what do I lose if a PC dies, when was the last backup, are my backups all right]
-  chat_shows: pc-0|kit|backup
   page: [backups]
   page_shows: repository

@@ -35,7 +35,8 @@ def select(selection: str, machines: Sequence[Machine], exclude: str = "") -> li
         (excluded if negated else included).update(names)
     chosen = [index[name] for name in sorted(included - excluded)]
     if not chosen:
-        raise localized(InvalidRequest, "selection-empty")
+        has_joined = any(machine.can_be_managed for machine in machines)
+        raise localized(InvalidRequest, "selection-empty" if has_joined else "selection-none-yet")
     if len(chosen) > MOST_MACHINES:
         raise localized(InvalidRequest, "selection-too-large", most=MOST_MACHINES)
     for machine in chosen:

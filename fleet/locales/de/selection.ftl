@@ -1,5 +1,7 @@
 selection-empty = Es ist kein Rechner ausgewählt.
 selection-empty-remedy = Nenne Rechner, die schon dabei sind, eine Gruppe oder alle.
+selection-none-yet = Es ist noch kein Rechner dabei.
+selection-none-yet-remedy = Sag im Chat „füge meinen neuen PC hinzu“, oder führe aus: muster machine add NAME
 selection-too-large = Eine Aktion gilt für höchstens { $most } Rechner.
 selection-too-large-remedy = Führe sie Gruppe für Gruppe aus.
 selection-not-joined = { $machine } ist noch nicht dabei und darum nicht erreichbar.

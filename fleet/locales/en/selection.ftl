@@ -1,5 +1,7 @@
 selection-empty = No machine is selected.
 selection-empty-remedy = Name machines that have joined, a group, or all.
+selection-none-yet = No machine has joined Muster yet.
+selection-none-yet-remedy = Say “add my new PC” in the chat, or run: muster machine add NAME
 selection-too-large = An operation takes at most { $most } machines.
 selection-too-large-remedy = Run it group by group.
 selection-not-joined = { $machine } has not joined yet, so it cannot be reached.

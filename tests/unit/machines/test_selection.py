@@ -55,3 +55,9 @@ def test_a_selection_is_its_terms_minus_its_exceptions_in_any_order(terms, separ
 def test_a_mistake_selects_nothing(selection, exclude, error):
     with pytest.raises(MusterError, match=error):
         select(selection, FLEET, exclude)
+
+
+@pytest.mark.parametrize("fleet", [[], [each for each in FLEET if not each.can_be_managed]])
+def test_a_new_home_is_told_to_add_a_machine(fleet):
+    with pytest.raises(MusterError, match="No machine has joined"):
+        select("all", fleet)

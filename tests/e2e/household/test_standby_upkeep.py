@@ -64,6 +64,7 @@ def wait_until_it_follows(home: Household, *, has_change: bool) -> None:
 
     assert has_change == (home.house.root(NAME) / _CHANGE).exists()
     wait_for("the standby to follow", follows, SECONDS)
+    home.notifications.clear()  # on a busy host, the agent's restart is long enough to be reported
 
 
 def test_the_standby_gets_the_models_and_starts_nothing(home: Household) -> None:

@@ -14,6 +14,12 @@ refuse() { echo "$1" >&2; exit 1; }
 lock() { exec 9>"$work/$1.lock"; flock 9; }
 extract() { tar --extract --no-same-owner --warning=no-timestamp --directory="$1"; }
 
+empty_databases() {
+    for each in muster prefect; do
+        runuser -u "$(stat -c %U var/lib/muster)" -- psql --quiet -c 'DROP OWNED BY CURRENT_USER' $each
+    done
+}
+
 # A step goes on when its connection is lost, so the next attempt waits for it.
 begin() {
     lock step
@@ -34,6 +40,11 @@ case $action in
         ;;
     install)
         begin
+        # After a rollback, a standby gets older code. A takeover replaces what the newer one has migrated.
+        if [ -e etc/systemd/system/muster-standby.service ]; then
+            empty_databases
+            rm -f opt/muster/source.json
+        fi
         rm -rf $work/installed $work/new
         mkdir -p $work/new/site $source etc/muster
         extract $work/new
@@ -108,9 +119,7 @@ case $action in
         find $site var/lib/muster ! -type d -delete
         # A former control node has these too.
         rm -f "usr/local/lib/muster/backups/local-$1/recovery_kit.json"
-        for each in muster prefect; do
-            runuser -u "$(stat -c %U var/lib/muster)" -- psql --quiet -c 'DROP OWNED BY CURRENT_USER' $each
-        done
+        empty_databases
         # The owner's settings go. nginx may serve applications, and needs new certificates to start.
         sed -i -E '/^(home|cache_dir|database_url|(agent_)?public_url|lan_addresses|domain) =/!d' etc/muster/muster.toml
         systemctl restart muster-prepare.service

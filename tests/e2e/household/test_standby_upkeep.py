@@ -58,11 +58,13 @@ def screen(house: House, pc: str) -> Iterator[Console]:
 
 
 def wait_until_it_follows(home: Household, *, has_change: bool) -> None:
-    def follows() -> bool:
-        report = home.house.muster("control-node", "standby", "--json")["standby"]
-        return not report["lag"] and has_change == (home.house.root(OTHER) / _CHANGE).exists()
+    control, standby = home.house.root(NAME), home.house.root(OTHER)
 
-    assert has_change == (home.house.root(NAME) / _CHANGE).exists()
+    def follows() -> bool:
+        lag = json.loads((control / "var/lib/muster/run/standby.json").read_bytes())["lag"]
+        return not lag and has_change == (standby / _CHANGE).exists()
+
+    assert has_change == (control / _CHANGE).exists()
     wait_for("the standby to follow", follows, SECONDS)
     home.notifications.clear()  # on a busy host, the agent's restart is long enough to be reported
 
@@ -96,6 +98,8 @@ def test_it_follows_an_update(home: Household) -> None:
 
 
 def test_it_follows_a_rollback_which_keeps_a_list(home: Household) -> None:
+    migrated = "UPDATE alembic_version SET version_num = '9001'"
+    home.house.on(OTHER, f'runuser -u musterd -- psql -c "{migrated}" muster')
     with home.watched():
         home.phone.says("Add marmalade to the shopping list.")
         events.revoke_key(home.house)

@@ -17,13 +17,14 @@ from clients.cluster.survey import Survey, Surveyor
 from fleet.applications.job_history import History, history_of
 from fleet.applications.pauses import paused_jobs
 from fleet.base.processes.worker_thread import WorkerThread
-from fleet.cluster import credentials, drains
+from fleet.cluster import credentials, drains, standby
 from fleet.health import failed_repairs
 from fleet.health.alerts import NOMAD_JOB
 from fleet.health.cluster_view import CONSUL, DOWN, NOMAD, Job, Member, View
 from fleet.health.rules.cluster import RULES
+from fleet.health.rules.standby import without_former_agent
 from fleet.health.stored import alerts, watches
-from fleet.home import todo
+from fleet.home import control_node, todo
 from fleet.home.settings import Settings
 from fleet.machines.cluster_label import LABEL, SERVER
 from fleet.machines.readings.records import Watched
@@ -120,6 +121,8 @@ class Observer:
             found.errors["jobs"] = error.detail
         else:
             jobs = self._jobs(found, members, history)
+            if jobs and standby.last_takeover(settings):
+                jobs = without_former_agent(jobs, control_node.name())
             if found.checks is not None:
                 models = list(cluster_view.other_models(found.checks, history.redact))
         is_led = all(found.leaders.values())

@@ -172,10 +172,13 @@ entries:
   e2e/household/test_standby.py:
     shard: household
     alone: true
+    estimate: 41
     covers: [fencing, move, standalone/standby/, "*/*standby*.py", "*/*/*standby*.py", monitor/cut_off.py,
              tasks/home/control_node/, flows/steps/cluster/former_agent.py]
   e2e/household/test_standby_upkeep.py:
     shard: household
+    alone: true
+    estimate: 55
     covers: [updater, runtime/console/, flows/keep_standby.py, monitor/standby_feed.py, tasks/home/move/]
   e2e/kernel/test_real_kernel.py:
     shard: kernel

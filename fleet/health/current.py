@@ -114,12 +114,13 @@ def _of_standby(
             is_refreshing = locks.is_held(settings.locks_dir / "standby.lock")
             yield from of_standby.stale(report, saved_at, now, is_refreshing=is_refreshing)
         if last := standby.last_takeover(settings):
+            former = (each.health for each in fleet if each.name == last.former)
             yield from of_standby.took_over(
                 last,
                 now,
                 standby_report.takeover_words(settings, last),
                 has_standby=report is not None,
-                is_back=any(x.name == last.former and x.health.status == "online" for x in fleet),
+                is_back=any(of_standby.has_returned(each, last) for each in former),
                 has_applications=bool(volumes.read(settings).on(last.former)),
             )
 

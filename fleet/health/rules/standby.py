@@ -1,11 +1,13 @@
 """Findings for a standby that has fallen behind, and for a recent takeover. Pure."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from datetime import datetime, timedelta
 
 from fleet.base.finding import Finding, id_of
-from fleet.cluster.standby import FLOW, Takeover
+from fleet.cluster.standby import AGENT_JOB, FLOW, Takeover
 from fleet.cluster.standby_report import StandbyReport
+from fleet.health.cluster_view import Job
+from fleet.machines.readings.records import Health
 
 PATIENCE = timedelta(minutes=5)
 _BEHIND_BACKUPS = timedelta(hours=3)
@@ -35,6 +37,16 @@ def stale(
         yield stem.model_copy(update={"values": {"lag": report.lag.replace("_", "-")}, **dated})
     elif rest_at and ((saved_at or rest_at) - rest_at > _BEHIND_BACKUPS or now - rest_at > _OLDEST):
         yield stem.model_copy(update={"values": {"lag": "old"}, "since": rest_at})
+
+
+def without_former_agent(jobs: Sequence[Job], host: str) -> list[Job]:
+    """After a takeover by `host`, the agent's job is no problem where it fails elsewhere."""
+    return [job for job in jobs if job.name != AGENT_JOB or not job.why or host in job.machines]
+
+
+def has_returned(health: Health, takeover: Takeover) -> bool:
+    """The standby's copy shows the former control node as online until a check says otherwise."""
+    return health.status == "online" and (health.last_seen or takeover.at) > takeover.at
 
 
 def took_over(

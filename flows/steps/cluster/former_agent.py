@@ -9,7 +9,7 @@ from flows.runtime.runs import Run
 from flows.steps.cluster.jobs import on_jobs
 from standalone.base.errors import MusterError
 
-_JOB, _NODE = "pipecatapp", "${node.unique.name}"
+_NODE = "${node.unique.name}"
 
 
 def stop_former_agent(run: Run) -> None:
@@ -24,8 +24,8 @@ def stop_former_agent(run: Run) -> None:
 
 
 def stop_unless_on(jobs: Jobs, machine: str) -> None:
-    spec = jobs.find(_JOB).spec
+    spec = jobs.find(standby.AGENT_JOB).spec
     constraints = [each for group in spec["TaskGroups"] for each in group["Constraints"] or ()]
     tied_to = {each["RTarget"] for each in constraints if each["LTarget"] == _NODE}
     if not spec["Stop"] and tied_to - {machine}:
-        jobs.stop(_JOB)
+        jobs.stop(standby.AGENT_JOB)

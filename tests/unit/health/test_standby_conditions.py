@@ -11,6 +11,8 @@ from fleet.backups import status
 from fleet.base.messages import LANGUAGES
 from fleet.cluster import standby, standby_report, volumes
 from fleet.health import current
+from fleet.health.cluster_view import Job
+from fleet.health.rules.standby import without_former_agent
 from fleet.home import active
 from fleet.home.settings import Settings
 from fleet.machines.registry import health, machines
@@ -109,9 +111,25 @@ def test_a_takeover_and_its_losses_are_shown_for_three_days_or_until_a_new_stand
 
 
 def test_the_former_control_node_is_offered_once_it_is_back(settings, house) -> None:
-    take_over_from(settings, "attic", house.now)
+    take_over_from(settings, "attic", house.now + MINUTE)  # its last check was before that
+    assert "is back" not in house.items()["took_over:attic"].remedy
+    take_over_from(settings, "attic", house.now - MINUTE)
     (button,) = remedies_of(house.items()["took_over:attic"], "en").buttons
     assert ("keep_standby", {"machine": "attic"}) == (button.tool, button.arguments)
+
+
+@pytest.mark.parametrize(
+    ("job", "is_judged"),
+    [
+        (Job("pipecatapp", why="unplaced", machines=("cellar",)), False),
+        (Job("pipecatapp", why="failing", machines=("cellar",)), False),
+        (Job("pipecatapp", why="failing", machines=("attic",)), True),
+        (Job("pipecatapp"), True),
+        (Job("wiki", why="unplaced", machines=("cellar",)), True),
+    ],
+)
+def test_the_former_control_nodes_agent_is_not_reported_as_down(job, is_judged) -> None:
+    assert [job] * is_judged == without_former_agent([job], "attic")
 
 
 def test_a_takeover_is_notified(settings, house) -> None:

@@ -153,7 +153,11 @@ class Household:
         for text in self.rung:
             assert 1 == sum(text in each for each in phone.notices(room_conversation(ROOM))), text
             assert not [each for each in self.notifications if text.encode() in each]
-        assert [] == self.air.sounds(ROOM, self.quiet_since), "the room has rung again"
+        heard = [
+            f"{start - self.quiet_since:.0f} s later: {self.air.transcript(ROOM, start, end)}"
+            for start, end in self.air.sounds(ROOM, self.quiet_since)
+        ]
+        assert not heard, f"the room has rung again, {heard}"
 
     def _agents(self) -> list[str]:
         count = r"pgrep --count --full '^\S*python -m agent_app.app' || :"

@@ -15,8 +15,7 @@ from runtime.terminal.next_command import UpFailed
 from standalone.base import locks
 from standalone.base.errors import DeadlineExceeded
 
-# Sockets have short paths. Homes with longer paths use the system's folder for temporary files, as
-# tasks/machines/ansible/playbook_runs.py does for the private folders of runs.
+# Sockets have short paths. Homes with longer paths use the system's folder for temporary files.
 _LONGEST_TEMPORARY = 64
 
 

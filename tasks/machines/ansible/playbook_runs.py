@@ -141,7 +141,7 @@ def private_parent(settings: Settings) -> Path:
     if len(os.fsencode(parent)) <= _LONGEST_PARENT and not set(str(parent)) & set(" \t,:"):
         return parent
     digest = hashlib.sha256(str(settings.home).encode()).hexdigest()[:12]
-    return Path(tempfile.gettempdir()) / f"muster-runs-{digest}"
+    return Path("/tmp", f"muster-runs-{digest}")  # noqa: S108 - `up` puts TMPDIR into the home
 
 
 def _check_owner(parent: Path) -> None:

@@ -80,11 +80,16 @@ def test_a_long_home_does_not_make_sockets_too_long(tmp_path: Path) -> None:
     assert private_parent(long) != private_parent(other)
 
 
-def test_a_short_place_that_others_can_change_is_refused(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+@pytest.mark.parametrize("length", [10, 28, 29, 45, 60, 120])
+def test_a_socket_fits_wherever_the_home_is(length: int, monkeypatch: pytest.MonkeyPatch) -> None:
+    home = Path("/" + "h" * (length - 1))
+    monkeypatch.setattr(tempfile, "tempdir", str(home / "tmp"))
+    socket = f"tmp12345678/cp/12345678-{'u' * 32}.{'x' * 16}"
+    assert len(str(private_parent(Settings(home=home)) / socket)) <= 107
+
+
+def test_a_short_place_that_others_can_change_is_refused(tmp_path: Path) -> None:
     """Somebody who guessed its name cannot put another playbook there."""
-    monkeypatch.setattr(tempfile, "tempdir", str(tmp_path))
     settings = Settings(home=tmp_path / ("x" * 100))
     request = PlaybookRun(playbook=Path("/p.yaml"), limit=("a",), flow_run_id="run")
     place = private_parent(settings)
@@ -96,6 +101,7 @@ def test_a_short_place_that_others_can_change_is_refused(
     place.symlink_to(tmp_path)
     with pytest.raises(SetupFailed, match="open to other users"):
         run(settings, request, on_event=lambda event: None)
+    place.unlink()
 
 
 def test_secrets_are_read_from_a_private_file(tmp_path: Path) -> None:

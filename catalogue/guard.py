@@ -19,6 +19,7 @@ from clients.cluster.workload import Snapshot
 from fleet.base.messages import Text
 from fleet.cluster.impact import Allocation
 from fleet.cluster.jobs.model_names import is_split, pool_words
+from fleet.cluster.jobs.names import AGENT_JOB
 from fleet.cluster.servers import failure_tolerance
 from fleet.cluster.status import ClusterStatus
 from fleet.machines import data_disk
@@ -64,7 +65,6 @@ _OWN_HELPERS = (
 )
 _AGENTS = "consul nomad"
 _DRIVERS = "docker docker.io containerd"
-_OWN_JOB = "pipecatapp"
 _RUN_OF_A_JOB = re.compile(r"/(periodic|dispatch)-[^/]*$")
 
 
@@ -195,8 +195,8 @@ def _on_machine(name: str, change: Disturbance, situation: Situation) -> Iterato
                     subjects=() if kind in {"muster", "quorum"} else (name,),
                     is_temporary=verb == "restarts",
                 )
-    if _OWN_JOB in (*change.jobs, *change.interrupts):
-        yield Loss("muster", Text("loss-own-job", job=_OWN_JOB), is_temporary=True)
+    if AGENT_JOB in (*change.jobs, *change.interrupts):
+        yield Loss("muster", Text("loss-own-job", job=AGENT_JOB), is_temporary=True)
     if change.interrupts and not name:
         yield _of_jobs(change.interrupts, situation)
 

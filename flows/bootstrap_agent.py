@@ -10,6 +10,7 @@ from clients.cluster.nomad_jobs import Jobs
 from clients.errors import NotFound
 from fleet.cluster import servers, standby
 from fleet.cluster.jobs import templates
+from fleet.cluster.jobs.names import AGENT_JOB
 from fleet.home import control_node
 from fleet.home.settings import Settings
 from fleet.machines.own_computer import own_member
@@ -26,7 +27,6 @@ from tasks.base.retry import Log
 from tasks.cluster.deployment import deploy
 from tasks.models import speech_files
 
-_JOB = "pipecatapp"
 _PLAYBOOK = "cluster_agent.yaml"
 # In MB. Whisper and Piper run inside the job.
 _MEMORY, _MEMORY_WITH_VOICE = 768, 1536
@@ -58,7 +58,7 @@ def bootstrap_agent() -> str:
 
 def run_agent(run: Run, here: Machine, log: Log) -> str:
     """Deploy the agent's Nomad job and hand over to it. The caller holds the machine's lock."""
-    text = templates.render_own(run.settings.site, _JOB, _variables(run.settings, here))
+    text = templates.render_own(run.settings.site, AGENT_JOB, _variables(run.settings, here))
     redact = redactor(run)
     try:
         run_step(
@@ -70,14 +70,14 @@ def run_agent(run: Run, here: Machine, log: Log) -> str:
     except MusterError:
         on_jobs(run, _stop)  # systemd's agent waits for this
         raise
-    told = f"The agent runs as the job {_JOB} on {here.name}."
+    told = f"The agent runs as the job {AGENT_JOB} on {here.name}."
     log.info(told)
     return told
 
 
 def _stop(jobs: Jobs) -> None:
     with suppress(NotFound):
-        jobs.stop(_JOB)
+        jobs.stop(AGENT_JOB)
 
 
 def _variables(settings: Settings, here: Machine) -> dict[str, object]:

@@ -16,7 +16,6 @@ from standalone.base.atomic_files import atomic_write
 
 FLOW, REMOVING_FLOW = "keep-standby", "remove-standby"
 CHOICE, TAKEOVER = Path("standby.json"), Path("takeover.json")
-AGENT_JOB = "pipecatapp"
 _FORMER = "former-standbys"
 Lag = Literal["", "unreachable", "other_version", "incomplete"]
 """Why a standby is not fresh: no connection, not this Muster's code or settings, no whole copy."""

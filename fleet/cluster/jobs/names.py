@@ -3,6 +3,8 @@
 import re
 from pathlib import Path
 
+AGENT_JOB = "pipecatapp"
+
 _PLAIN = re.compile(r"\w[\w.-]{0,99}", re.ASCII)
 
 

@@ -4,7 +4,8 @@ from collections.abc import Iterator, Mapping, Sequence
 from datetime import datetime, timedelta
 
 from fleet.base.finding import Finding, id_of
-from fleet.cluster.standby import AGENT_JOB, FLOW, Takeover
+from fleet.cluster.jobs.names import AGENT_JOB
+from fleet.cluster.standby import FLOW, Takeover
 from fleet.cluster.standby_report import StandbyReport
 from fleet.health.cluster_view import Job
 from fleet.machines.readings.records import Health

@@ -4,6 +4,7 @@ from contextlib import suppress
 
 from clients.cluster.nomad_jobs import Jobs
 from fleet.cluster import standby
+from fleet.cluster.jobs.names import AGENT_JOB
 from fleet.home import control_node
 from flows.runtime.runs import Run
 from flows.steps.cluster.jobs import on_jobs
@@ -24,8 +25,8 @@ def stop_former_agent(run: Run) -> None:
 
 
 def stop_unless_on(jobs: Jobs, machine: str) -> None:
-    spec = jobs.find(standby.AGENT_JOB).spec
+    spec = jobs.find(AGENT_JOB).spec
     constraints = [each for group in spec["TaskGroups"] for each in group["Constraints"] or ()]
     tied_to = {each["RTarget"] for each in constraints if each["LTarget"] == _NODE}
     if not spec["Stop"] and tied_to - {machine}:
-        jobs.stop(standby.AGENT_JOB)
+        jobs.stop(AGENT_JOB)

@@ -21,6 +21,7 @@ from clients.cluster.nomad_responses import ALIVE
 from clients.cluster.workload import on_jobs
 from fleet.backups import contents, recovery, repository, status
 from fleet.cluster import credentials, servers
+from fleet.cluster.jobs.names import AGENT_JOB
 from fleet.health.stored import watches
 from fleet.home import control_node
 from fleet.home.privileges import as_root
@@ -248,7 +249,7 @@ def _wait_for_agents_job(settings: Settings) -> None:
     def is_settled(nomad: Nomad) -> bool:
         time.sleep(1)
         with nomad.errors():
-            found = nomad.api.job.get_allocations("pipecatapp")
+            found = nomad.api.job.get_allocations(AGENT_JOB)
         states = {(each["ClientStatus"], each["DesiredStatus"]) for each in found}
         return all(
             state not in ALIVE or (state, wish) == ("running", "run") for state, wish in states

@@ -61,7 +61,7 @@ BENCHMARKS: dict[str, Callable[[], Iterable[Figure]]] = {
     "clone": _module("fresh_clone"),
 }
 GROUPS = {
-    "speed": ("features", "waits", "clone", "large-volume", "compose", "idle", "idle-fleet"),
+    "speed": ("features", "waits", "clone", "large-volume", "compose", "idle"),
     "voice": tuple(VOICE),
 }
 

@@ -11,7 +11,7 @@ CONTEXT = {"allow_extra_args": True, "ignore_unknown_options": True}
 
 
 def bench(context: typer.Context) -> None:
-    """Run all benchmarks, or the named ones: features, playbook, operation, operation-one,
+    """Run all benchmarks, or the named ones: features, waits, playbook, operation, operation-one,
     volume-backup, frequent-backups, large-volume, compose, memory, idle, idle-fleet, clone, page,
     turns, intents, understanding, routing, recall, relevance, first-token, calls, room, voice (or
     its parts: voice-latency, voice-accuracy, voice-accuracy-small, voice-safety).

@@ -16,14 +16,18 @@ extract() { tar --extract --no-same-owner --warning=no-timestamp --directory="$1
 
 empty_databases() {
     for each in muster prefect; do
-        runuser -u "$(stat -c %U var/lib/muster)" -- psql --quiet -c 'DROP OWNED BY CURRENT_USER' $each
+        runuser -u "$(stat -c %U var/lib/muster)" -- psql --quiet --dbname=$each \
+            -c 'SET client_min_messages = warning; DROP SCHEMA public CASCADE; CREATE SCHEMA public'
     done
 }
 
 # A step goes on when its connection is lost, so the next attempt waits for it.
 begin() {
     lock step
-    if [ -e etc/muster/superseded ]; then  # a former control node, whose services have stopped
+    # A former control node, whose services have stopped. It is no longer as it was installed.
+    if [ -e etc/muster/superseded ] && [ ! -e $standby ]; then
+        rm -f $work/installed
+        sync $work
         : >$standby
         sync $standby
     fi

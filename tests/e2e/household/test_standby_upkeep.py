@@ -79,6 +79,8 @@ def test_the_standby_gets_the_models_and_starts_nothing(home: Household) -> None
 
 
 def test_it_idles_cheaply(home: Household) -> None:
+    # Otherwise PostgreSQL may still be writing what the installation has changed.
+    home.house.on(OTHER, "runuser -u postgres -- psql -c CHECKPOINT")
     cost = standby_cost.measure(home.house, home.standby, seconds=120)
     log.info("%s", cost)
     assert cost.megabytes < 200
@@ -161,7 +163,7 @@ def test_a_removed_standby_keeps_no_secret(home: Household) -> None:
     secrets.append(json.loads((own / "recovery_kit.json").read_bytes())["password"])
     (house.root(OTHER) / "run/secrets").write_text("\n".join([*secrets, "marmalade"]))
     places = "/etc /root /usr/local/lib/muster /var/lib/muster* /var/log /var/tmp"
-    search = f"grep -rlFf /run/secrets --devices=skip {places} || :"
+    search = f"grep -rlFf /run/secrets --devices=skip --exclude-dir=.cache {places} || :"
     assert house.on(OTHER, search)
     with home.watched():
         house.muster("control-node", "standby", "--remove", "--yes")

@@ -5,6 +5,7 @@ import subprocess
 import time
 from collections.abc import Iterator
 from contextlib import contextmanager
+from pathlib import Path
 from threading import Event, Thread
 from typing import Any
 
@@ -40,6 +41,7 @@ class Household:
         self.house.muster("control-node", "standby", pc, "--yes")
         log.info("Making %s the standby took %d s.", pc, time.monotonic() - began)
         self.standby = pc
+        self.wait_for_verdict("following")
 
     def standbys_view(self) -> dict[str, Any]:
         file = self.house.root(self.standby) / "run/muster-standby/status.json"
@@ -86,8 +88,8 @@ class Household:
                 is_online and "The cluster works" in self.house.attempt("cluster", "status").stdout
             )
 
-        marker = self.house.root(pc) / "etc/muster/superseded"
-        wait_for(f"{pc} to stop its Muster", marker.exists, _SETTLE_SECONDS)
+        markers = [self.house.root(pc) / "etc/muster" / x for x in ("superseded", "standby")]
+        wait_for(f"{pc} to stop Muster", lambda: any(map(Path.exists, markers)), _SETTLE_SECONDS)
         wait_for(f"{pc} to work in the cluster", is_member, _SETTLE_SECONDS)
 
     def reboot(self, pc: str) -> None:

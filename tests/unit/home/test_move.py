@@ -136,6 +136,19 @@ def test_a_late_commit_fails_and_an_active_node_is_not_overwritten(laptop, root)
         target.load(laptop.site, "second", "laptop")
 
 
+def test_a_former_control_node_is_installed_anew_with_the_same_code(laptop, root) -> None:
+    """Its takeover has deleted the watch, without which it would never take over again."""
+    marker = "var/lib/muster-move/installed"
+    put(root, {marker: "same\n", "etc/muster/superseded": ""})
+    (root / "etc/muster/standby").unlink()
+    target = Target(laptop, MACHINE, (told := []).append)
+    with pytest.raises(SetupFailed, match="The step “install”"):  # there is nothing to install
+        target.install({}, "same")
+    put(root, {marker: "same\n"})
+    target.install({}, "same")
+    assert "Muster is installed on attic already." == told[-1]
+
+
 def test_a_repeated_copy_sends_only_what_is_missing_or_cut(laptop, root, tmp_path) -> None:
     put(old := tmp_path / "assets", {"v 1/whole": "whole", "v 1/cut": "all of it"})
     (old / "live").symlink_to("v 1")

@@ -139,7 +139,8 @@ class Watch:
             self._notify_at = time.monotonic() + _RETRY_SECONDS
 
     def _forget_outage(self) -> None:
-        for file in (self._place.asked, *self._place.folder.glob("sent-*")):
+        place = self._place
+        for file in (place.asked, place.loaded, *place.folder.glob("sent-*")):
             file.unlink(missing_ok=True)
 
     def _publish(self, **changes: object) -> None:

@@ -377,10 +377,18 @@ def test_the_takeover_is_abandoned_if_the_control_node_returns_during_the_restor
 def test_a_commit_that_reached_the_machines_goes_on_after_a_power_cut(watching):
     place, term = watching.pair.place, active.Term(number=1234, holder="attic")
     place.loaded.write_text("1234")
-    watching.is_up = True
     assert [] == watching.after(20)
+    watching.is_up = True
     (place.root / "var/lib/muster-terms").write_text(f"# muster-term 0 {term.model_dump_json()}\n")
     assert ["commit"] == watching.after(20)
+
+
+def test_a_takeover_that_was_dropped_is_forgotten(watching):
+    """A later move to this PC would otherwise end like a takeover, and leave the cluster alone."""
+    watching.pair.place.loaded.write_text("1234")
+    watching.is_up = True
+    assert [] == watching.after(20)
+    assert not watching.pair.place.loaded.exists()
 
 
 def test_a_standby_of_an_earlier_muster_never_acts(watching):

@@ -1,6 +1,7 @@
 """A household with a standby: what its owner does, and what must hold whatever happens."""
 
 import json
+import os
 import subprocess
 import time
 from collections.abc import Iterator
@@ -93,6 +94,7 @@ class Household:
         wait_for(f"{pc} to work in the cluster", is_member, _SETTLE_SECONDS)
 
     def reboot(self, pc: str) -> None:
+        os.sync()  # or its shutdown would write all PCs' files, which can take over a minute
         machine.stop(self.house.lab, pc, timeout=SECONDS)
         self.house.pcs.remove(pc)
         self.house.switch_on(pc)
@@ -103,7 +105,7 @@ class Household:
         yield
         wait_for("the page", self.phone.is_let_in, SECONDS)
         self.wait_until_armed()
-        assert not (self.house.root(self.standby) / "var/lib/muster-standby/loaded").exists()
+        assert not self.standbys_view()["attempts"]
 
     def remind(self, text: str, when: str) -> None:
         reminder = {"text": text, "when": when, "conversation": room_conversation(ROOM)}

@@ -84,7 +84,7 @@ def test_it_idles_cheaply(home: Household) -> None:
     cost = standby_cost.measure(home.house, home.standby, seconds=120)
     log.info("%s", cost)
     assert cost.megabytes < 200
-    assert cost.megabytes_written_a_day < 2000  # 0.7 MB in these two minutes count as 500
+    assert cost.megabytes_written_a_day < 500
 
 
 def test_a_refresh_is_cheap(home: Household) -> None:

@@ -164,10 +164,15 @@ def _run_mmdebstrap(target: Path, sources: Sequence[str], progress: Progress) ->
         env=os.environ | _ENVIRONMENT,
     ) as process:
         assert process.stderr is not None  # noqa: S101 - a pipe was asked for
-        for line in process.stderr:
-            log_tail.append(line.strip())
-            if line.startswith("I: ") and "-hook" not in line:
-                progress(line.removeprefix("I: ").strip().rstrip("."))
+        try:
+            for line in process.stderr:
+                log_tail.append(line.strip())
+                if line.startswith("I: ") and "-hook" not in line:
+                    progress(line.removeprefix("I: ").strip().rstrip("."))
+        except BaseException:  # it must stop writing before its folder is removed
+            process.kill()
+            process.communicate()
+            raise
     if process.returncode != 0:
         raise SetupFailed(
             f"mmdebstrap could not build Debian 13: {' / '.join(log_tail)}",

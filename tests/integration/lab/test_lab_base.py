@@ -48,6 +48,17 @@ def test_a_mirror_that_is_away_is_named_and_leaves_nothing(empty_cache: Settings
     assert [".build.lock"] == [path.name for path in (settings.cache_dir / "lab").iterdir()]
 
 
+def test_an_interrupted_build_ends_and_leaves_nothing(empty_cache: Settings) -> None:
+    def interrupt(step: str) -> None:
+        if step.startswith("downloading"):
+            raise KeyboardInterrupt
+
+    with pytest.raises(KeyboardInterrupt):
+        ensure_base(empty_cache, interrupt)
+    assert [] == builders(empty_cache)
+    assert [".build.lock"] == [path.name for path in (empty_cache.cache_dir / "lab").iterdir()]
+
+
 def test_a_killed_build_ends_whole_and_the_next_begins_anew(empty_cache: Settings) -> None:
     """No process of the build outlives the one that asked for it, and no half is taken for a
     base."""

@@ -26,8 +26,10 @@ begin() {
     lock step
     # A former control node, whose services have stopped. It is no longer as it was installed.
     if [ -e etc/muster/superseded ] && [ ! -e $standby ]; then
+        # An installation replaces its site, which may have the owner's git history.
+        [ ! -d $site ] || cp -a $site "$(mktemp -d "$work/former-$(date +%F)-XXX")"
         rm -f $work/installed
-        sync $work
+        sync --file-system $work
         : >$standby
         sync $standby
     fi
@@ -54,10 +56,9 @@ case $action in
         extract $work/new
         find $source -mindepth 1 -maxdepth 1 ! -name .venv -exec rm -rf {} +
         find $work/new/source -mindepth 1 -maxdepth 1 -exec mv -t $source {} +
-        if [ -e etc/muster/superseded ] && [ -d $site ] && [ ! -e $work/former-site ]; then
-            mv $site $work/former-site  # it may have the owner's git history
-            echo "Its former site folder is now /$work/former-site."
-        fi
+        for each in $work/former-*/site; do
+            [ ! -d "$each" ] || echo "A copy of its former site folder is in /$each."
+        done
         rm -rf $site
         mv $work/new/site $site
         chmod 700 $site

@@ -149,6 +149,18 @@ def test_a_former_control_node_is_installed_anew_with_the_same_code(laptop, root
     assert "Muster is installed on attic already." == told[-1]
 
 
+def test_a_control_nodes_site_is_kept_each_time_that_it_becomes_a_standby(laptop, root) -> None:
+    target = Target(laptop, MACHINE, print)
+    for history in ("first", "second"):
+        put(root, {"etc/muster/site/.git/HEAD": history, "etc/muster/superseded": ""})
+        (root / "etc/muster/standby").unlink()
+        for _ in range(2):
+            with pytest.raises(SetupFailed):  # there is nothing to install
+                target.install({}, "same")
+    kept = root.glob("var/lib/muster-move/former-*/site/.git/HEAD")
+    assert ["first", "second"] == sorted(each.read_text() for each in kept)
+
+
 def test_a_repeated_copy_sends_only_what_is_missing_or_cut(laptop, root, tmp_path) -> None:
     put(old := tmp_path / "assets", {"v 1/whole": "whole", "v 1/cut": "all of it"})
     (old / "live").symlink_to("v 1")

@@ -18,7 +18,7 @@ from tests.support.laboratory import debian
 from tests.support.updates import publish_checkout
 from tests.support.waiting import wait_for
 
-pytestmark = [pytest.mark.long, pytest.mark.timeout(3600)]
+pytestmark = [pytest.mark.long, pytest.mark.root, pytest.mark.timeout(3600)]
 _SECONDS = 2400
 # The laboratory has no package index and no model hub.
 _MUSTER = ("env", "--chdir=/root/muster", "HOME=/root", "MUSTER_LOCAL_EXPERT=false")

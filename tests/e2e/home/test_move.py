@@ -20,7 +20,7 @@ from tests.support.laptop import SECONDS, Laptop, new_laptop
 from tests.support.mission_control import approve, press
 from tests.support.waiting import wait_for
 
-pytestmark = [pytest.mark.long, pytest.mark.timeout(2 * 3600)]
+pytestmark = [pytest.mark.long, pytest.mark.root, pytest.mark.timeout(2 * 3600)]
 MOVE = ("control-node", "move", NAME, "--yes")
 
 

@@ -44,7 +44,7 @@ from tests.support.updates import (
 )
 from tests.support.waiting import wait_for
 
-pytestmark = [pytest.mark.long, pytest.mark.timeout(3600)]
+pytestmark = [pytest.mark.long, pytest.mark.root, pytest.mark.timeout(3600)]
 _SECONDS = 2400
 _PIP = {"PIP_NO_INDEX": "1", "PIP_FIND_LINKS": WHEELS}
 _RELEASE = "d33fccc1"  # 0.7.0, the last one on Debian's Python

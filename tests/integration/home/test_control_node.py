@@ -34,7 +34,7 @@ EXPOSURE = {
     "muster-dnsmasq": 4.5,
     "nginx": 4.5,
 }
-pytestmark = [pytest.mark.long, pytest.mark.timeout(3600)]
+pytestmark = [pytest.mark.long, pytest.mark.root, pytest.mark.timeout(3600)]
 _HEALTH = "http://127.0.0.1:8000/healthz"
 _CACHED_MODELS = "/var/cache/muster/models"
 _MODEL_JOB = f"expert-{MODEL}"

@@ -30,7 +30,7 @@ from tests.support.laboratory import inside
 from tests.support.mission_control import approve, press, save_setting, submit, visit
 from tests.support.waiting import wait_for
 
-pytestmark = [pytest.mark.long, pytest.mark.timeout(3600)]
+pytestmark = [pytest.mark.long, pytest.mark.root, pytest.mark.timeout(3600)]
 _PACKAGE = "/home/anna/.local/bin/muster"
 _DONE = ("Set the time zone", "Set up notifications", "Set up a backup", "Keep the recovery kit")
 _INVENTORY = "etc/muster/site/inventory"

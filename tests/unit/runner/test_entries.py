@@ -1,5 +1,6 @@
 """The entries of `long` and `metal`: what they cover, and which of them run."""
 
+import re
 from datetime import UTC, datetime
 
 import pytest
@@ -48,6 +49,12 @@ def test_every_long_or_metal_test_is_in_exactly_one_entry(files):
     assert [] == [x.name for x in DECLARED.entries if {*x.files}.isdisjoint(slow)]
     assert [] == [x.name for x in DECLARED.entries if x.is_metal == bool(x.shard)]
     assert passes.read(PRODUCT).keys() <= {entry.name for entry in DECLARED.entries}
+
+
+def test_the_queue_knows_each_entry_that_boots_a_laboratory():
+    boots = re.compile(r"\b(require_laboratory|laboratory|new_laptop|three_pcs)\(")
+    others = [file for x in DECLARED.entries if not x.has_laboratory for file in x.files]
+    assert [] == [file for file in others if boots.search((PRODUCT / file).read_text())]
 
 
 def test_the_nightly_jobs_run_all_entries_within_their_limit():

@@ -91,6 +91,12 @@ class House:
         experts = self.owner.http.get("/api/models").json()["experts"]
         return {each["expert"]["model"] for each in experts if each["usable"]}
 
+    def experts_asked(self) -> set[str]:
+        """The experts that this conversation has asked since debug mode is on."""
+        records = self.owner.http.get("/api/debug", params={"limit": 1000}).json()["records"]
+        routed = (each for each in records if each["kind"] == "routing")
+        return {e["expert"] for e in routed if e["conversation"] == self.owner.conversation}
+
     def await_pool(self) -> None:
         wait_for("the agent to use the pool", lambda: POOLED in self.usable(), SECONDS)
 
@@ -174,7 +180,7 @@ def test_the_agent_answers_through_the_pool(house: House) -> None:
 
 
 def test_the_agent_fixes_a_failed_service_through_the_pool(house: House) -> None:
-    """No rule understands the symptom, so the model has to."""
+    """No rule understands the symptom, so the model hands it over. The answer is the tool's."""
 
     def has_failed() -> bool:
         return any(e.subject == "cups.service" for e in house.machine("lab-2").health.problems)
@@ -182,10 +188,10 @@ def test_the_agent_fixes_a_failed_service_through_the_pool(house: House) -> None
     house.on("lab-2", f"printf '{_FAKE_CUPS}' >/etc/systemd/system/cups.service")
     house.on("lab-2", "systemctl start cups; systemctl kill --signal=KILL cups")
     wait_for("the failure to be noticed", has_failed, SECONDS)
-    before = house.written()
+    house.owner.http.put("/api/debug", json={"enabled": True}).raise_for_status()
     cause = house.says(SYMPTOM)
-    assert (POOL, "troubleshoot") == (cause["meta"].get("expert"), cause["meta"]["intent"])
-    assert house.written() > before
+    assert {POOL} == wait_for("the record of the model's turn", house.experts_asked, 60)
+    assert "troubleshoot" == cause["meta"]["intent"]
     assert "lab-2: cups.service has failed" in cause["text"]
     assert "restart_service" == house.owner.asked(house.says("do that"))["tool"]
     house.says("yes")

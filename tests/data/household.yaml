@@ -248,6 +248,7 @@ asked back: |
   start a camping list => ?
 
 not the household's: |
+  The teachers are cross because the office printer sits there doing nothing. => -
   tell Tom dinner is at seven => -
   sag Tom, dass wir um sieben essen => -
   remind me what a VLAN is => -

@@ -401,8 +401,8 @@ remove:
 
 tick:
   cue: >-
-    tick\w*, cross\w*, check\w* (.* )?off, strike, scratch, mark\w*, done, complete\w*, finish\w*, got, bought,
-    picked up, have, did, trolley, found
+    tick\w*, cross\w+, cross (.* )?(off|out|through), check\w* (.* )?off, strike, scratch, mark\w*, done, complete\w*,
+    finish\w*, got, bought, picked up, have, did, trolley, found
   examples: >-
     tick off [milk] | tick [the eggs] off | cross off [bread and butter] | cross [rice] off the LIST
     | check off [apples] | check [coffee] off my LIST | check off [onions] from the LIST

@@ -8,6 +8,7 @@ from tests.support.control_node import NAME
 from tests.support.household import advice, clones, events, later
 from tests.support.household.checks import problems
 from tests.support.household.house import GALLERY, KEEPER, OTHER, House
+from tests.support.waiting import wait_for
 
 pytestmark = [pytest.mark.long, pytest.mark.root, pytest.mark.timeout(2 * 3600)]
 
@@ -82,7 +83,8 @@ def test_two_dead_servers_of_three_are_replaced_and_retired(house: House) -> Non
     for pc in KEEPER, OTHER:
         events.pc_dies(house, pc)
     events.replace_member(house, OTHER)
-    assert "Check its power" not in (shown := str(advice.shown(house))), shown
+    # The monitor rewrites TODO.md in its next round after the run has released the machines.
+    wait_for("the old advice to go", lambda: "Check its power" not in str(advice.shown(house)), 60)
     for pc in KEEPER, OTHER:
         later.retire(house, pc)
     check(house, with_backup=True)

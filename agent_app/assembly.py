@@ -186,8 +186,8 @@ async def assembled(settings: Settings) -> AsyncIterator[Services]:
             matcher, embedder, settings.cache_dir / "intents", settings.agent_dir / "examples.json"
         )
         stack.callback(meaning.close)
-        lists, people = Lists(store, hub, redact), People(settings)
-        reminders = Reminders(store, hub, lambda: datetime.now(settings.zone), redact, people)
+        lists, people = Lists(store, hub, redact), People(settings, redact)
+        reminders = Reminders(store, hub, lambda: datetime.now(settings.zone), people)
         household = Household(embedder, settings.cache_dir / "household", lists, reminders)
         stack.callback(household.close)
         site = partial(_site, names, known, settings)
@@ -415,7 +415,7 @@ def own_tools(services: Services) -> list[Tool]:
         *map(undo.recorded, ReminderTools(services.reminders).tools()),
         *map(
             undo.recorded,
-            PeopleTools(People(settings), services.reminders, services.lists, api).tools(),
+            PeopleTools(People(settings, redact), services.reminders, services.lists, api).tools(),
         ),
         *AgendaTools(services.reminders, Calendars(settings)).tools(),
         *Intercom(settings, services.speakers, redact).tools(),

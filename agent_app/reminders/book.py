@@ -55,7 +55,6 @@ class Reminders:
     store: Store
     hub: Hub
     now: Callable[[], datetime]
-    redact: Callable[[str], str] = str
     people: People | None = None
 
     async def listing(self, owner: str | None) -> list[Reminder]:
@@ -102,7 +101,7 @@ class Reminders:
 
     async def send(self, person: Person, text: str, sender: str, language: str) -> Reminder:
         """Store a message, which rings at once. The caller keeps it within LONGEST_MESSAGE."""
-        now, text = self.now(), one_line(self.redact(text))
+        now, text = self.now(), one_line(text)
         given = {"id": 0, "kind": "reminder", "text": text, "language": language, "due_at": now}
         new = Reminder.model_validate(given | sent_by(sender, person) | {"is_message": True})
         return await self._insert(new, now)
@@ -191,7 +190,7 @@ class Reminders:
     def _checked(self, text: str) -> str:
         if len(text) > LONGEST_TEXT:
             raise localized(InvalidRequest, "reminder-too-long", most=LONGEST_TEXT)
-        return one_line(self.redact(text))
+        return one_line(text)
 
     def _published(self, change: str, reminder: Reminder) -> Reminder:
         self.hub.publish("reminder", reminder.conversation, id=reminder.id, change=change)

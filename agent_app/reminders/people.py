@@ -1,6 +1,7 @@
 """Who can get a reminder or a message: the household keys, the named operators and the owner."""
 
 import asyncio
+from collections.abc import Callable
 from dataclasses import dataclass
 
 from agent_app.records import personal_prefix
@@ -29,8 +30,8 @@ class Person:
 class People:
     """Changes of keys and addresses apply at the next call. Methods raise MusterError."""
 
-    def __init__(self, settings: Settings) -> None:
-        self._settings, self._keys = settings, Keyring(settings)
+    def __init__(self, settings: Settings, redact: Callable[[str], str]) -> None:
+        self._settings, self._keys, self._redact = settings, Keyring(settings), redact
 
     def all(self) -> list[Person]:
         found = []
@@ -53,5 +54,9 @@ class People:
         return person.key_id in await asyncio.to_thread(phones.addresses, self._settings)
 
     async def notify(self, person: Person, text: str) -> bool:
-        """Send the text to the person's notification address; return whether it was accepted."""
-        return await asyncio.to_thread(phones.send, self._settings, person.key_id, text)
+        """Send the text to the person's notification address; return whether it was accepted.
+
+        The service may be outside the house, so secrets are masked.
+        """
+        masked = self._redact(text)
+        return await asyncio.to_thread(phones.send, self._settings, person.key_id, masked)

@@ -51,7 +51,7 @@ def sources_in(
     memory = Memory(room.store, embedder, home / "memory")
     model = MeaningModel(MATCHER, embedder, home, home / "examples.json")
     lists = Lists(room.store, room.hub, gate.redact)
-    reminders = Reminders(room.store, room.hub, lambda: datetime.now(UTC), gate.redact)
+    reminders = Reminders(room.store, room.hub, lambda: datetime.now(UTC))
     undoer = Undoer(AsyncMock(return_value=[]), AsyncMock(return_value=None))
     return Sources(
         matcher=MATCHER,

@@ -86,6 +86,14 @@ def test_a_room_reaches_a_person_and_a_viewer_does_not(home: Home, phone: Webhoo
     assert 2 == home.say("ben", "erinnere alle morgen um 8 ans Packen", "de").count("Gestellt")
 
 
+def test_a_text_is_stored_as_said_and_masked_only_for_the_phone(home: Home, phone: Webhook) -> None:
+    said = "the wifi password: sunflower42"
+    home.send("anna", "POST /api/reminders", {"when": "in 1 second", "text": said})
+    assert [said] == [each["text"] for each in reminders(home, "anna")]
+    wait_for("the notification", lambda: phone.got[1:])
+    assert "sunflower42" not in phone.got[1]
+
+
 def test_a_reminder_rings_for_its_person(home: Home, phone: Webhook) -> None:
     assert "“feed the cat” for Anna" in home.say("olga", "remind Anna in 1 second to feed the cat")
     phone.receives("Reminder from Olga: “feed the cat”.")

@@ -58,6 +58,7 @@ def keep_standby(machine: MachineName, only_refresh: bool = False) -> str:
         run_step(
             "copy the home", lambda: send_rest(settings, chosen, run.records.fleet()), retry=True
         )
+        run_step("check its watch", target.revive_watch, retry=True)
         run_step("wait until it is in step", partial(_wait_until_in_step, run, chosen))
     log.info(told := f"{chosen.name} is the standby, and is in step.")
     return told
@@ -122,13 +123,13 @@ def _target(run: Run, machine: Machine, log: Log) -> Target:
 
 
 def _wait_until_in_step(run: Run, machine: Machine) -> None:
-    """Wait until the API's feed thread reports that the standby has the recent files."""
+    """Wait until the API's feed thread reports that the standby is in step and watching."""
     settings, fleet = run.settings, run.records.fleet()
     is_automatic = standby.is_automatic(machine, own_machine(fleet), fleet)
 
     def is_in_step() -> bool:
         state = standby.freshness(settings)
-        if state is None or state.machine != machine.id or state.lag:
+        if state is None or state.machine != machine.id or not state.is_ready:
             return False
         return state.is_armed or not is_automatic
 
@@ -136,5 +137,7 @@ def _wait_until_in_step(run: Run, machine: Machine) -> None:
         wait_until(is_in_step, what=f"{machine.name} to be in step", timeout=settings.run_timeout)
     except MusterError as error:
         state = standby.freshness(settings)
-        cause = state.detail if state and state.lag else "Consul has no leader."
+        cause = "Consul has no leader."
+        if state and not state.is_ready:
+            cause = state.detail if state.lag else "Its watch does not answer."
         raise SetupFailed(f"{error.detail} {cause}", remedy="See: muster status") from None

@@ -10,7 +10,7 @@ import math
 import time
 from collections.abc import Sequence
 from contextlib import suppress
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
@@ -47,6 +47,8 @@ _REFUSED_SECONDS = 60.0  # frequent failed logins would get this computer banned
 # A restore of the cluster may bring back an earlier licence.
 _LICENCE_SECONDS = 3600.0
 _REPEAT_SECONDS = 1800
+# The watch's sign of life expires by itself, in case this thread stops.
+_WATCHED_FOR = timedelta(minutes=3)
 _DATABASE = "databases/agent.db"
 
 
@@ -64,6 +66,7 @@ class StandbyFeed(WorkerThread):
         self.licence: str | None = None
         self._licence_at = self._call_at = self._scan_at = self._connect_at = 0.0
         self._link: Link | None = None
+        self._standbys_stamp: str | None = None
         self._sent: dict[str, Scanned] = {}
         self._marks: list[tuple[int, int]] = []
         self._state = standby.freshness(settings)
@@ -135,12 +138,17 @@ class StandbyFeed(WorkerThread):
     def _exchange(
         self, machine: Machine, order: Order, marks: list[tuple[int, int]], now: float
     ) -> Label | None:
+        is_new = self._link is None
         if self._link is None:
             command = standby_link.receiver_command(self._settings, machine, "recent")
             self._link = Link(self._settings, machine, command)
         has_changed = marks != self._marks or not self._sent
         rest = self._link.call(order, is_in_step=not has_changed)
         self.contact_at = now
+        before, self._standbys_stamp = self._standbys_stamp, rest["stamp"] if rest else None
+        if not is_new and before != self._standbys_stamp:  # the receiver still runs the former code
+            self._disconnect()
+            return self._exchange(machine, order, marks, now)
         # Another version might not open these files.
         is_readable = standby_copy.lag_of(rest, control_node.stamp()) == ""
         if is_readable and (has_changed or now >= self._scan_at):
@@ -211,13 +219,17 @@ class StandbyFeed(WorkerThread):
         before = self._state if self._state and self._state.machine == machine.id else None
         known_at = before.rest_at if before else None
         rest_at = datetime.fromtimestamp(rest["at"], UTC) if rest else known_at
+        now, is_watching = datetime.now(UTC), bool(rest and rest.get("is_watching"))
+        is_ready = is_watching and not lag
         state = Freshness(
             machine=machine.id,
-            since=before.since if before and bool(before.lag) == bool(lag) else datetime.now(UTC),
+            since=before.since if before and before.is_ready == is_ready else now,
             lag=lag,
             detail=detail,
             rest_at=rest_at,
-            is_armed=bool(self.licence) and not lag,
+            is_armed=bool(self.licence) and is_ready,
+            # Rounded, so that the file is written only once a minute.
+            watched_until=_minute(now) + _WATCHED_FOR if is_watching else None,
         )
         if state != self._state:
             standby.publish(self._settings, state)
@@ -260,6 +272,10 @@ class StandbyFeed(WorkerThread):
 
 def _period() -> int:
     return int(time.time() / _REPEAT_SECONDS)
+
+
+def _minute(moment: datetime) -> datetime:
+    return moment.replace(second=0, microsecond=0)
 
 
 def _where(machine: Machine) -> tuple[str, str | None]:

@@ -1,7 +1,7 @@
 """With `notify_from_member`, keep one member ready to report the control node's death.
 
 That member, the watcher, stays chosen while it is down: it could not be told of a successor, and
-both would report.
+both would report. A standby reports in its place, but only while its watch gives signs of life.
 """
 
 import asyncio
@@ -18,7 +18,7 @@ from clients.ssh import client as ssh
 from fleet.base.host.addresses import is_real
 from fleet.base.messages import translate
 from fleet.base.processes.worker_thread import WorkerThread
-from fleet.cluster import standby
+from fleet.cluster import standby_report
 from fleet.cluster.servers import is_server
 from fleet.home import control_node
 from fleet.home.settings import Settings
@@ -81,14 +81,17 @@ class Watcher(WorkerThread):
             fleet = machines.listing(session, retired=True)
         own = own_machine([each for each in fleet if each.can_be_managed])
         addresses = control_node.addresses()
-        is_wanted = is_wanted and not standby.chosen(settings, fleet)  # a standby reports it itself
+        standby = standby_report.read(settings, fleet)
+        is_wanted = is_wanted and not (standby and standby.is_watching)
         others = [m for m in fleet if is_wanted and m != own and m.address not in addresses]
         chosen = choose(others, recorded(settings), settings.lab_subnet)
         self._record(chosen)
         self._dismiss_former(fleet, now)
         if chosen is None:
             # A control node that is alone has nobody to ask, and its owner nothing to repair.
-            has_others = any(each.state is MachineState.READY for each in others)
+            # A standby that is off has its own condition.
+            ready = {each.name for each in others if each.state is MachineState.READY}
+            has_others = ready - {standby.machine if standby else ""}
             self.error = "no other machine is online" if has_others else ""
         elif chosen.health.status == "offline":  # that has its own condition
             self.error = None

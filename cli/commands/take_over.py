@@ -21,6 +21,11 @@ def take_over(*, plan: Plan = False, yes: Yes = False, as_json: AsJson = False) 
 
         take_over_here(found, plan=plan, yes=yes, as_json=as_json)
         return
+    if control_node.is_standby():  # its home is empty
+        from fleet.base.messages import localized
+        from standalone.base.errors import SetupFailed
+
+        raise localized(SetupFailed, "standby-here-unwatched")
     term = change(takeover.take_over, {}, plan, yes, as_json)
     start = "" if control_node.addresses() else " once this one runs: muster up"
     print_result(term, f"This Muster is active. Any other steps down{start or '.'}", as_json)

@@ -40,7 +40,10 @@ def _follow_addresses(settings: Settings, step: Steps) -> None:
 
 
 if __name__ == "__main__":
-    steps = {each.__name__: each for each in (install, load, adopt, arrival.commit, finish)}
+    steps = {
+        each.__name__: each
+        for each in (install, arrival.watch, load, adopt, arrival.commit, finish)
+    }
     try:
         steps[sys.argv[1]](*sys.argv[2:])
     except MusterError as error:

@@ -1,7 +1,7 @@
 """The standby control node as the active Muster knows it: the choice, its copy, a takeover."""
 
 from collections.abc import Sequence
-from datetime import datetime
+from datetime import UTC, datetime
 from pathlib import Path
 from typing import Literal
 
@@ -28,10 +28,11 @@ class Choice(Frozen):
 
 
 class Freshness(Frozen):
-    """The state of the standby's copy. `since` is the time at which the current `lag` began.
+    """The state of the standby. `since` is when it last became ready, or stopped being so.
 
     `rest_at` is the time of the part that follows each backup. `is_armed`: it would take over by
-    itself. `detail` is in English, and may quote the machine.
+    itself. `detail` is in English, and may quote the machine. `watched_until` is when the last sign
+    of life from its watch expires; None if the last heartbeat brought none.
     """
 
     machine: str
@@ -40,6 +41,18 @@ class Freshness(Frozen):
     detail: str = ""
     rest_at: datetime | None = None
     is_armed: bool = False
+    watched_until: datetime | None = None
+
+    @property
+    def is_ready(self) -> bool:
+        return not self.lag and self.watched_until is not None
+
+    def at(self, now: datetime) -> Freshness:
+        """The state without evidence that has expired by `now`. Pure."""
+        if self.watched_until is None or now < self.watched_until:
+            return self
+        since = self.since if self.lag else self.watched_until
+        return self.model_copy(update={"watched_until": None, "is_armed": False, "since": since})
 
 
 class Takeover(Frozen):
@@ -96,11 +109,12 @@ def is_automatic(standby: Machine, own: Machine | None, fleet: Sequence[Machine]
 
 
 def freshness(settings: Settings) -> Freshness | None:
-    """The last recorded state of the standby's copy; None before the first contact.
+    """The last recorded state of the standby; None before the first contact.
 
     Callers must check its `machine`, which may be an earlier standby.
     """
-    return Freshness.from_file(_freshness_path(settings))
+    state = Freshness.from_file(_freshness_path(settings))
+    return state and state.at(datetime.now(UTC))
 
 
 def publish(settings: Settings, state: Freshness) -> None:

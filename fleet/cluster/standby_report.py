@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 from datetime import datetime
 from functools import partial
+from typing import Any
 
 from fleet.base.durations import exact_duration
 from fleet.base.frozen import Frozen
@@ -20,12 +21,14 @@ class StandbyReport(Frozen):
     """The fields from `lag` on are those of `Freshness`; `since` is None before the first contact.
 
     `is_automatic`: the cluster allows a takeover without the owner, whenever the copy is fresh.
-    `is_off`: the machine has a planned downtime.
+    `is_off`: the machine has a planned downtime. `is_watching`: its watch has just given a sign of
+    life; without the watch, it neither takes over nor reports a dead control node.
     """
 
     machine: str
     is_automatic: bool
     is_off: bool = False
+    is_watching: bool = False
     lag: Lag = "incomplete"
     since: datetime | None = None
     detail: str = ""
@@ -37,8 +40,10 @@ def read(settings: Settings, fleet: Sequence[Machine]) -> StandbyReport | None:
     """The report on the standby; None if there is no standby. Raises DamagedFile."""
     if not (machine := standby.chosen(settings, fleet)):
         return None
-    state = standby.freshness(settings)
-    known = state.model_dump(exclude={"machine"}) if state and state.machine == machine.id else {}
+    known = dict[str, Any]()
+    if (state := standby.freshness(settings)) and state.machine == machine.id:
+        known = state.model_dump(exclude={"machine", "watched_until"})
+        known["is_watching"] = state.watched_until is not None
     is_automatic = standby.is_automatic(machine, own_machine(fleet), fleet)
     is_off = machine.health.downtime is not None
     return StandbyReport(machine=machine.name, is_automatic=is_automatic, is_off=is_off, **known)
@@ -105,6 +110,8 @@ def _present(settings: Settings, report: StandbyReport | None) -> list[Text]:
     if not report.rest_at:
         return lines
     lines.append(Text("standby-rest", time=local_time(settings, report.rest_at)))
+    if not (report.lag or report.is_watching):
+        return [*lines, Text("standby-unwatched", **words)]
     if report.is_automatic and not report.is_armed:
         return [*lines, Text("standby-not-armed", **words)]
     return [*lines, how(settings, report.machine, is_automatic=report.is_automatic)]

@@ -40,6 +40,11 @@ def has_installer() -> bool:
     return bool(addresses()) and os.path.isdir(SITE)
 
 
+def is_standby(units: Path = _UNITS) -> bool:
+    """Whether this computer stands by for a control node, even if its watch does not run."""
+    return STANDBY.exists() and (units / "muster-standby.service").exists()
+
+
 def has_console(units: Path = _UNITS) -> bool:
     """Whether this control node's screen gives sign-in links."""
     return (units / "muster-console.service").exists()

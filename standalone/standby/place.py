@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import re
+import time
 from contextlib import AbstractContextManager
 from dataclasses import asdict, dataclass, field
 from pathlib import Path
@@ -17,6 +18,7 @@ Part = Literal["recent", "rest"]
 """Together they are a backup. `recent` follows each change, and `rest` each backup."""
 LICENCE_KEY = "muster/standby"
 """In Consul, for as long as the standby is in step: the `licence` of its order."""
+_WATCH_SECONDS = 60.0
 
 
 @dataclass(frozen=True)
@@ -122,6 +124,22 @@ class Place:
         label, call = self.label("recent"), self.last_call()
         return max(label["at"], call.in_step_at if call else 0) if label else None
 
+    def note_round(self) -> None:
+        """Record that the watch has just finished a round."""
+        self._round.parent.mkdir(exist_ok=True)
+        atomic_write(self._round, json.dumps(time.monotonic()))
+
+    def is_watching(self) -> bool:
+        """Whether the watch has finished a round in the last minute."""
+        try:
+            return time.monotonic() - json.loads(self._round.read_bytes()) < _WATCH_SECONDS
+        except FileNotFoundError:
+            return False
+
     @property
     def _call(self) -> Path:
         return self.root / RUN.relative_to("/") / "call.json"
+
+    @property
+    def _round(self) -> Path:
+        return self._call.with_name("round.json")

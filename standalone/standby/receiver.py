@@ -2,6 +2,7 @@
 
 Each request and each answer is a line of JSON. A request with `entries` is first answered with the
 digests of the blocks that are missing. Those follow, each after four bytes with its length.
+The last answer is the label of the `rest` part, to which `is_watching` is added.
 clients/ssh/standby_link.py is the other half.
 """
 
@@ -37,7 +38,8 @@ def serve(place: Place, part: Part, requests: IO[bytes], answers: IO[bytes]) -> 
                 store.switch(entries, request["label"] | {"at": time.time()})
             if "order" in request:
                 _take_order(place, request)
-            answer(rest.label())
+            label = rest.label()
+            answer(label and label | {"is_watching": place.is_watching()})
 
 
 def _check_sender(place: Place, term: int | None) -> None:

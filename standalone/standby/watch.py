@@ -48,6 +48,11 @@ class Watch:
         self._status = status.Status(control="", verdict="waiting")
 
     def round(self, *, is_asked: bool) -> None:
+        """Only a round that ends counts as a sign of life, so a crash in a loop gives none."""
+        self._look_and_act(is_asked=is_asked)
+        self._place.note_round()
+
+    def _look_and_act(self, *, is_asked: bool) -> None:
         place, order = self._place, self._place.order()
         if order is None:
             status.write(self._status)

@@ -23,10 +23,11 @@ def as_control_node(name: str) -> Iterator[None]:
 
 
 def stand_by(settings: Settings, machine: Machine, **state: Any) -> None:
-    """Record the choice and a fresh copy, as the flow and the feed do."""
+    """Record the choice, a fresh copy and a working watch, as the flow and the feed do."""
     now = datetime.now(UTC)
     standby.choose(settings, machine)
     usual = {"machine": machine.id, "since": now, "rest_at": now}
+    usual["watched_until"] = now + timedelta(hours=1)
     standby.publish(settings, standby.Freshness.model_validate(usual | state))
 
 

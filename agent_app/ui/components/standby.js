@@ -15,14 +15,20 @@ export function standbyButton(names, kind) {
 }
 
 /** @param {Api["StandbyReport"]} standby */
-function state({ machine, lag, is_off: isOff, rest_at: restAt, is_automatic: isAutomatic, is_armed: isArmed }) {
-  const way = isArmed ? "automatic" : isAutomatic ? "not-armed" : "by-hand";
+function wayOf({ lag, is_watching: isWatching, is_automatic: isAutomatic, is_armed: isArmed }) {
+  if (!lag && !isWatching) return "unwatched";
+  return isArmed ? "automatic" : isAutomatic ? "not-armed" : "by-hand";
+}
+
+/** @param {Api["StandbyReport"]} standby */
+function state(standby) {
+  const { machine, lag, is_off: isOff, rest_at: restAt } = standby;
   const copy = isOff ? "off" : (lag || "fresh").replaceAll("_", "-");
   return facts([
     [t("machine"), link(["machines", machine], machine)],
     [t("standby.recent"), t(`standby.copy-${copy}`)],
     [t("standby.rest"), restAt && moment(restAt)],
-    [t("standby.takeover"), t(`standby.way-${way}`, { machine })],
+    [t("standby.takeover"), t(`standby.way-${wayOf(standby)}`, { machine })],
   ]);
 }
 

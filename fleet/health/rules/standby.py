@@ -1,4 +1,4 @@
-"""Findings for a standby that has fallen behind, and for a recent takeover. Pure."""
+"""Findings for a standby that is not ready, and for a recent takeover. Pure."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import datetime, timedelta
@@ -20,7 +20,7 @@ _NEWS_FOR = timedelta(days=3)
 def stale(
     report: StandbyReport, saved_at: datetime | None, now: datetime, *, is_refreshing: bool
 ) -> Iterator[Finding]:
-    """Yield a finding if the standby's copy is out of date, except during planned downtime.
+    """Yield a finding if the standby's copy is old or its watch silent, except in planned downtime.
 
     `saved_at` is the time of the home's newest backup.
     """
@@ -33,9 +33,10 @@ def stale(
         evidence=report.detail,
         causes=(id_of("offline", name), id_of("todo", name, FLOW)),
     )
-    if report.lag and report.since:
+    lag = report.lag.replace("_", "-") or ("" if report.is_watching else "unwatched")
+    if lag and report.since:
         dated = {"since": report.since, "due": report.since + PATIENCE}
-        yield stem.model_copy(update={"values": {"lag": report.lag.replace("_", "-")}, **dated})
+        yield stem.model_copy(update={"values": {"lag": lag}, **dated})
     elif rest_at and ((saved_at or rest_at) - rest_at > _BEHIND_BACKUPS or now - rest_at > _OLDEST):
         yield stem.model_copy(update={"values": {"lag": "old"}, "since": rest_at})
 

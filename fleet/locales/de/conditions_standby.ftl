@@ -4,14 +4,15 @@ condition-standby-stale = { $lag ->
         [unreachable] Muster kann diesem Ersatzrechner keine Änderungen senden; er würde nicht von selbst übernehmen
         [other-version] diesem Ersatzrechner fehlen Musters aktuelle Version oder Einstellungen; er würde nicht von selbst übernehmen
         [incomplete] dieser Ersatzrechner hat keine vollständige Kopie und kann nicht übernehmen
+        [unwatched] der Wächter auf diesem Ersatzrechner ist gestoppt oder hängt; er würde nicht übernehmen
        *[old] dieser Ersatzrechner wurde lange nicht aktualisiert; bei einer Übernahme ginge mehr von Läufen, Messwerten und Audit-Protokoll verloren
     }
 condition-standby-stale-consequence = { $lag ->
         [old] die Kopie des Ersatzrechners ist alt
        *[other] kein Ersatzrechner übernimmt, wenn der Steuerrechner ausfällt
     }
-condition-standby-stale-advice = Aktualisiere ihn, oder wähle unter Sicherungen einen anderen Ersatzrechner.
-condition-standby-stale-remedy = Aktualisiere ihn: muster control-node standby { $machine }. Oder nenne dort einen anderen Rechner.
+condition-standby-stale-advice = Aktualisiere ihn; das startet auch einen stummen Wächter neu. Oder wähle unter Sicherungen einen anderen Ersatzrechner.
+condition-standby-stale-remedy = Aktualisiere ihn; das startet auch einen stummen Wächter neu: muster control-node standby { $machine }. Oder nenne dort einen anderen Rechner.
 condition-took-over = { $by_hand ->
         [1] Am { $at } hat der Ersatzrechner { $host } auf Anweisung vom Steuerrechner { $subject } übernommen.
        *[0] Der Steuerrechner { $subject } antwortete nicht mehr, und sein Ersatzrechner { $host } hat am { $at } übernommen.

@@ -16,6 +16,7 @@ page-standby_copy-other-version = Veraltet: Ihm fehlen Musters aktuelle Version 
 page-standby_copy-incomplete = Noch keine vollständige Kopie
 page-standby_way-automatic = Von selbst
 page-standby_way-not-armed = Zurzeit nur von Hand, auf { $machine }: sudo muster take-over
+page-standby_way-unwatched = Nicht möglich: Der Wächter auf { $machine } antwortet nicht
 page-standby_way-by-hand = Von Hand, auf { $machine }: sudo muster take-over. Mit drei Servern übernimmt er von selbst.
 page-standby_kit-reminder = Ein Schritt fehlt noch: Hol dir das Notfallpaket. Ohne es lässt sich keine Sicherung öffnen, wenn Musters PC und sein Ersatzrechner beide verloren sind.
 page-standby_restore = Sind dieser PC und sein Ersatzrechner beide verloren, installiere einen anderen vom Stick. Seine ersten Schritte bieten an, ein früheres Muster mit dem Notfallpaket zurückzuholen.

@@ -57,6 +57,7 @@ standby-lag-other-version = Er hat eine andere Version von Muster oder andere Ei
 standby-lag-incomplete = Er hat noch keine vollständige Kopie
 standby-rest = Seine Kopie der Läufe, der Messwerte und des Audit-Protokolls ist vom { $time }.
 standby-not-armed = Zurzeit würde er nicht von selbst übernehmen. Fällt { $host } aus, schalte ihn aus und führe auf { $machine } aus: sudo muster take-over
+standby-unwatched = Sein Wächter antwortet nicht; fällt { $host } aus, würde er weder übernehmen noch dich benachrichtigen. Starte den Wächter neu: muster control-node standby { $machine }
 standby-off = Er ist absichtlich aus. Bis er wieder läuft, veraltet seine Kopie, und niemand übernimmt.
 standby-last-takeover = { $host } hat am { $at } von { $former } übernommen. Verloren gingen die Änderungen an Erinnerungen, Listen, Gemerktem, Schlüsseln und Räumen seit { $recent_at } sowie Läufe, Messwerte und das Audit-Protokoll seit { $rest_at }.
 
@@ -90,6 +91,8 @@ standby-here-failed = Die Übernahme ist fehlgeschlagen: { $error }
 standby-here-failed-remedy = Der Ersatzrechner versucht es von selbst erneut, solange { $host } nicht antwortet. Einzelheiten: journalctl -u muster-standby
 standby-here-unasked = Die Überwachung des Ersatzrechners ist nicht erreichbar: { $error }
 standby-here-unasked-remedy = Führe den Befehl mit sudo aus. Scheitert auch das: systemctl status muster-standby
+standby-here-unwatched = Dieser PC ist ein Ersatzrechner, aber sein Wächter läuft nicht; deshalb kann er nicht übernehmen.
+standby-here-unwatched-remedy = Starte den Wächter und versuche es in einer halben Minute erneut: sudo systemctl restart muster-standby
 standby-here-slow = Die Übernahme ist noch nicht abgeschlossen.
 standby-here-slow-remedy = Sie läuft von selbst weiter. Einzelheiten: journalctl -u muster-standby, danach /var/log/muster-move.log
 standby-here-done = Muster läuft jetzt auf diesem PC: { $url }/

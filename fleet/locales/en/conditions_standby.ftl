@@ -4,14 +4,15 @@ condition-standby-stale = { $lag ->
         [unreachable] Muster cannot send its changes to this standby, so it would not take over by itself
         [other-version] this standby lacks Muster's present version or settings, so it would not take over by itself
         [incomplete] this standby has no complete copy, so it cannot take over
+        [unwatched] the watch on this standby has stopped or hangs, so it would not take over
        *[old] this standby has missed its refreshes, so a takeover would lose more of the runs, readings and audit log
     }
 condition-standby-stale-consequence = { $lag ->
         [old] the standby's copy is old
        *[other] no standby takes over if the control node dies
     }
-condition-standby-stale-advice = Refresh it, or choose another standby under Backups.
-condition-standby-stale-remedy = Refresh it: muster control-node standby { $machine }. Or name another machine there.
+condition-standby-stale-advice = Refresh it, which also restarts a silent watch, or choose another standby under Backups.
+condition-standby-stale-remedy = Refresh it, which also restarts a silent watch: muster control-node standby { $machine }. Or name another machine there.
 condition-took-over = { $by_hand ->
         [1] On { $at }, the standby { $host } was told to take over from the control node { $subject }.
        *[0] The control node { $subject } stopped answering, and its standby { $host } took over on { $at }.

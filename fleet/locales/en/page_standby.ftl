@@ -16,6 +16,7 @@ page-standby_copy-other-version = Behind: it needs Muster's present version or s
 page-standby_copy-incomplete = No complete copy yet
 page-standby_way-automatic = By itself
 page-standby_way-not-armed = At present only by hand, on { $machine }: sudo muster take-over
+page-standby_way-unwatched = Not possible: the watch on { $machine } does not answer
 page-standby_way-by-hand = By hand, on { $machine }: sudo muster take-over. With three servers, it takes over by itself.
 page-standby_kit-reminder = One step is left: take the recovery kit. Without it, no backup can be opened if Muster's PC and its standby are both lost.
 page-standby_restore = If both this PC and its standby are lost, install another from the stick. Its first steps offer “Bring back an earlier Muster”, which takes the recovery kit.

@@ -57,6 +57,7 @@ standby-lag-other-version = it has another version of Muster, or other settings
 standby-lag-incomplete = it has no complete copy yet
 standby-rest = Its copy of the runs, readings and audit log is from { $time }.
 standby-not-armed = At present it would not take over by itself. If { $host } dies, switch it off, then run on { $machine }: sudo muster take-over
+standby-unwatched = Its watch does not answer, so it would neither take over nor notify you if { $host } dies. Restart the watch: muster control-node standby { $machine }
 standby-off = It is off on purpose. Until it is on again, its copy ages and nothing takes over.
 standby-last-takeover = { $host } took over from { $former } on { $at }. Lost were the changes to reminders, lists, memories, keys and rooms since { $recent_at }, and the runs, readings and audit log since { $rest_at }.
 
@@ -90,6 +91,8 @@ standby-here-failed = The takeover has failed: { $error }
 standby-here-failed-remedy = The standby tries again by itself while { $host } is silent. For details: journalctl -u muster-standby
 standby-here-unasked = The standby's watch cannot be asked: { $error }
 standby-here-unasked-remedy = Run this with sudo. If that fails too: systemctl status muster-standby
+standby-here-unwatched = This PC is a standby, but its watch is not running, so it cannot take over.
+standby-here-unwatched-remedy = Start the watch, and try again in half a minute: sudo systemctl restart muster-standby
 standby-here-slow = The takeover has not finished.
 standby-here-slow-remedy = It goes on by itself. For details: journalctl -u muster-standby, and then /var/log/muster-move.log
 standby-here-done = Muster runs on this PC now: { $url }/

@@ -16,6 +16,9 @@ from fleet.backups import recovery as recovery_record
 from fleet.home import control_node, privileges
 from fleet.home.settings import Settings, load_settings
 from standalone.base.atomic_files import atomic_write
+from standalone.base.errors import DeadlineExceeded, SetupFailed
+from standalone.base.polling import wait_until
+from standalone.standby.place import Place
 from tasks.backups import restore, work
 from tasks.backups.fetch import InFolder
 from tasks.home.control_node import (
@@ -33,6 +36,7 @@ from tasks.home.control_node.network_choice import Wish
 from tasks.home.move.contents import REQUEST, Request
 
 _WORK = Path("/var/lib/muster-move")
+_WATCH_SECONDS = 90.0
 _LOG = Path("/var/log/muster-move.log")
 # Not muster-*: a restore resets the failure counts of those.
 _UNIT = Path("/etc/systemd/system/finish-muster-move.service")
@@ -72,6 +76,20 @@ def install(frontend: Frontend) -> None:
     take_over(settings, site, predecessor.of_move(request), wish, frontend, use)
     if request.is_standby:
         takeover.start_watch()
+
+
+def watch() -> None:
+    """Start the standby's watch anew, unless it works. Raises SetupFailed if it still does not."""
+    if (place := Place()).is_watching():
+        return
+    takeover.start_watch()
+    try:
+        wait_until(place.is_watching, what="the standby's watch", timeout=_WATCH_SECONDS)
+    except DeadlineExceeded:
+        raise SetupFailed(
+            "The standby's watch does not work, even after a restart.",
+            remedy="For the cause, run there: journalctl -u muster-standby",
+        ) from None
 
 
 def load(old_host: str, step: work.Steps) -> None:

@@ -90,6 +90,10 @@ class Target:
         """Show the rest of a committed move until it ends. One that has failed starts again."""
         self._run("finish", is_shown=True)
 
+    def revive_watch(self) -> None:
+        """Start a standby's watch anew, unless it works."""
+        self._run("watch", is_shown=True)
+
     def dismiss(self, home_id: str) -> None:
         """Delete a standby's watch, and all keys and data that it holds. The programs stay."""
         self._run("dismiss", home_id)

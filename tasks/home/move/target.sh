@@ -113,6 +113,10 @@ case $action in
         tail --lines=0 --follow --pid=$! $log
         [ ! -e etc/systemd/system/$unit ] || refuse "$(tail -n 4 $log)"
         ;;
+    watch)
+        begin
+        opt/muster/.venv/bin/python -P -m cli.control_node.arrival watch 9>&-
+        ;;
     dismiss)
         [ -e $standby ] || exit 0
         begin

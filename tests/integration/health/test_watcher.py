@@ -8,7 +8,7 @@ import subprocess
 import sys
 import threading
 from contextlib import closing
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 from types import SimpleNamespace as Fake
 
 import pytest
@@ -25,6 +25,7 @@ from monitor import watcher
 from standalone.base.errors import Unreachable
 from standalone.member import control_node_watcher
 from tests.support.health import URL_SECRET, add_ready, receiving
+from tests.support.standby import stand_by
 
 ORDER = "var/lib/muster-watcher/order.json"
 
@@ -141,6 +142,15 @@ def test_a_lone_control_node_warns_of_nothing_and_asks_its_next_machine(house):
         (house.folder / "c" / each).mkdir(parents=True)
     add_ready(house.registry, "c", address="127.0.0.4", ssh_host_keys=["c"])
     assert ["c"] == house.call()
+
+
+def test_a_standby_replaces_the_watcher_only_while_its_watch_answers(house):
+    with house.registry.read() as session:
+        standby = next(each for each in machines.listing(session) if each.name == "b")
+    now, minute = datetime.now(UTC), timedelta(minutes=1)
+    for until, holders in (None, ["a"]), (now + 3 * minute, []), (now - minute, ["a"]):
+        stand_by(house.settings, standby, watched_until=until)
+        assert holders == house.call()
 
 
 def test_turning_it_off_deletes_the_urls_once_the_member_answers(house):

@@ -12,7 +12,7 @@ import sys
 import time
 from contextlib import closing, nullcontext
 from dataclasses import replace
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from types import SimpleNamespace as Fake
 
@@ -22,7 +22,7 @@ from agent_app.storage.store import Store
 from clients.restic import Snapshot
 from clients.ssh import standby_link
 from fleet.backups import standby_copy
-from fleet.cluster import standby
+from fleet.cluster import standby, standby_report
 from fleet.home import active, control_node
 from fleet.home.keys import Keyring, KeyRole
 from fleet.home.local_keys import ensure_local_keys
@@ -34,7 +34,7 @@ from fleet.rooms.records import Room
 from monitor import cut_off, standby_feed
 from standalone.base.errors import SetupFailed
 from standalone.base.product import PRODUCT
-from standalone.standby import status, watch
+from standalone.standby import place, status, watch
 from standalone.standby.copy_store import BLOCK_BYTES, Entry
 from standalone.standby.place import Place
 from tasks.backups import restore, save, work
@@ -56,7 +56,7 @@ class Pair:
     def __init__(self, folder, registry, settings):
         self.folder, self.registry, self.settings = folder, registry, settings
         self.place, self.is_on, self.now = Place(folder / "attic"), True, 0
-        self.consul, self.runs = "", []
+        self.consul, self.runs, self.is_watched = "", [], True
         prefect = Fake(
             recent_runs=lambda **_: [], create_run=lambda *_, **more: self.runs.append(more)
         )
@@ -76,6 +76,8 @@ class Pair:
             return machines.listing(session)
 
     def poll(self):
+        if self.is_watched:
+            self.place.note_round()
         self.now = max(self.now, time.monotonic()) + 100
         self.feed.poll(self.now)
         return standby.freshness(self.settings)
@@ -211,6 +213,33 @@ def test_after_an_update_the_standby_keeps_the_old_copy_until_it_has_the_new_cod
     assert ["lost"] == names_of_keys(pair.taken_over())
     assert pair.refresh().is_armed
     assert [] == names_of_keys(pair.taken_over())
+
+
+def test_a_standby_whose_watch_has_never_run_is_not_ready(pair):
+    pair.is_watched = False
+    assert not pair.refresh().is_armed
+    report = standby_report.read(pair.settings, pair.fleet)
+    assert "Its watch does not answer" in standby_report.sentences(pair.settings, report)[-1].to(
+        "en"
+    )
+
+
+def test_the_watchs_sign_of_life_expires_if_the_heartbeats_stop(pair):
+    state, now = pair.refresh(), datetime.now(UTC)
+    assert [True, False] == [state.at(now + timedelta(minutes=n)).is_armed for n in (1, 4)]
+
+
+def test_an_updated_standby_is_asked_through_its_new_receiver(pair, monkeypatch):
+    """The receiver of 0.8.0 says nothing about the watch, and would outlive the update."""
+    pair.refresh()
+    pair.feed._disconnect()
+    without = ["sh", "-c", """"$@" | sed -u 's/, "is_watching": true//'""", "sh"]
+    with monkeypatch.context() as patch:
+        patch.setattr(standby_link, "receiver_command", lambda *a: without + pair.command(*a))
+        assert not pair.poll().is_armed
+    monkeypatch.setattr(control_node, "stamp", lambda: "newer")
+    assert "other_version" == pair.poll().lag
+    assert pair.refresh().is_armed
 
 
 def test_an_earlier_muster_cannot_overwrite_the_copy(pair):
@@ -359,6 +388,24 @@ def watching(pair, monkeypatch):
         monkeypatch.setattr(status, "_FILE", pair.folder / "status.json")
         made.boot()
         yield made
+
+
+def test_only_a_watch_that_finishes_its_rounds_makes_the_standby_ready(pair, watching, monkeypatch):
+    pair.is_watched, watching.is_up = False, True
+    with monkeypatch.context() as patch:
+        patch.setattr(place, "time", Fake(monotonic=lambda: time.monotonic() - 61))
+        watching.after(20)  # it has hung since
+    assert not pair.poll().is_armed
+
+    with monkeypatch.context() as patch:
+        patch.setattr(watch.Watch, "_forget_outage", lambda _: 1 / 0)
+        with pytest.raises(ZeroDivisionError):
+            watching.after(20)
+    # The copy is fresh, so a watch that returns after the control node's death may use it.
+    assert (False, True) == (pair.poll().is_armed, bool(pair.consul))
+
+    watching.after(20)
+    assert pair.poll().is_armed
 
 
 def test_five_minutes_count_from_the_standbys_own_boot(watching):

@@ -64,6 +64,20 @@ def test_a_lag_is_reported_after_five_minutes_but_not_just_after_a_start(
         assert (lag == "unreachable") == ("standby_stale:attic" in house.items())
 
 
+@pytest.mark.parametrize("has_expired", [False, True])
+def test_a_silent_watch_is_reported_after_five_minutes(settings, house, has_expired) -> None:
+    for minutes in 4, 6:
+        since = house.now - minutes * MINUTE
+        if has_expired:
+            stand_by(settings, house.attic, since=house.now - DAY, watched_until=since)
+        else:
+            stand_by(settings, house.attic, since=since, watched_until=None)
+        assert (minutes == 6) == ("standby_stale:attic" in house.items())
+    item = house.items()["standby_stale:attic"]
+    assert "watch on this standby has stopped" in item.text
+    assert "restarts a silent watch: muster control-node standby attic" in item.remedy
+
+
 @pytest.mark.parametrize(
     ("copy", "backup", "is_old"),
     [(HOUR, MINUTE, False), (DAY, DAY, False), (4 * HOUR, MINUTE, True), (3 * DAY, None, True)],

@@ -6,6 +6,7 @@ import threading
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, replace
+from functools import partial
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
@@ -67,6 +68,16 @@ def test_the_plan_shows_the_losses_and_no_takeover_is_requested_without_consent(
     with pytest.raises(InvalidRequest, match="no terminal"):
         take_over()
     assert not watch.was_asked()
+
+
+def test_a_standby_whose_watch_is_stopped_does_not_activate_its_empty_home(
+    watch, monkeypatch, tmp_path
+) -> None:
+    status._FILE.unlink()
+    (tmp_path / "muster-standby.service").touch()
+    monkeypatch.setattr(control_node, "is_standby", partial(control_node.is_standby, tmp_path))
+    with pytest.raises(SetupFailed, match="its watch is not running"):
+        take_over(yes=True)
 
 
 def test_answering_no_requests_no_takeover(watch, monkeypatch) -> None:

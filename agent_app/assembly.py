@@ -4,6 +4,7 @@ import asyncio
 import logging
 from collections.abc import AsyncIterator, Callable, Mapping, Sequence
 from contextlib import AsyncExitStack, asynccontextmanager
+from dataclasses import replace
 from datetime import datetime
 from functools import partial
 from typing import Any
@@ -164,8 +165,8 @@ async def assembled(settings: Settings) -> AsyncIterator[Services]:
         tasks = TaskLog(store, redact)
         gate.on_call = tasks.record
         embedder = choose_embedder(settings)
-        memory = Memory(store, embedder, settings.agent_dir / "memory", redact=redact)
-        conversation_log = ConversationLog(store, redact=redact)
+        memory = Memory(store, embedder, settings.agent_dir / "memory")
+        conversation_log = ConversationLog(store)
         router = Router(
             settings,
             hub,
@@ -176,7 +177,7 @@ async def assembled(settings: Settings) -> AsyncIterator[Services]:
         matcher = await asyncio.to_thread(Matcher.load)
         known: list[Machine] = []
         names = MachineNames(lambda: _names(api, known))
-        thread_store = ThreadStore(store, redact)
+        thread_store = ThreadStore(store)
         await thread_store.load()
 
         async def reload() -> None:
@@ -186,7 +187,7 @@ async def assembled(settings: Settings) -> AsyncIterator[Services]:
             matcher, embedder, settings.cache_dir / "intents", settings.agent_dir / "examples.json"
         )
         stack.callback(meaning.close)
-        lists, people = Lists(store, hub, redact), People(settings, redact)
+        lists, people = Lists(store, hub), People(settings, redact)
         reminders = Reminders(store, hub, lambda: datetime.now(settings.zone), people)
         household = Household(embedder, settings.cache_dir / "household", lists, reminders)
         stack.callback(household.close)
@@ -255,6 +256,7 @@ async def assembled(settings: Settings) -> AsyncIterator[Services]:
             answer_stop=partial(answer_stop, lookahead),
             drafts=Drafts(understanding, router),
             is_command=understanding.is_command,
+            redact=redact,
         )
         router.on_request = conversations.model_asked
         follow_ups = FollowUps(tasks, gate, conversations, router)
@@ -277,7 +279,6 @@ async def assembled(settings: Settings) -> AsyncIterator[Services]:
                 settings.agent_dir / "snapshots",
                 open_approvals=approval_queue.open,
                 loaded=reload,
-                redact=redact,
             ),
             router=router,
             matcher=matcher,
@@ -371,7 +372,6 @@ def own_tools(services: Services) -> list[Tool]:
     plans = PlanTools(services.gate, api, catalogue, settings)
     services.watcher.reports[PLAN_FLOW] = plans.report
     redact, lists = services.gate.redact, ListTools(services.lists)
-    undo = UndoTools(services.journal)
     in_rooms = RoomTools(api, settings, services.chimes)
     cluster = RegistryTools(
         api, settings, experts=services.router.experts, consul=consul, redact=redact
@@ -387,8 +387,6 @@ def own_tools(services: Services) -> list[Tool]:
 
     return [
         *map(lists.added_to, cluster.tools()),
-        *map(undo.recorded, lists.tools()),
-        *undo.tools(),
         *cluster_members.make_tools(api, settings),
         *RunTools(
             services.prefect,
@@ -411,14 +409,6 @@ def own_tools(services: Services) -> list[Tool]:
         *vision.make_tools(settings, ask=see, screen=api.screen, camera=in_rooms.take_picture),
         *in_rooms.tools(),
         *StandbyTools(api, settings).tools(),
-        *map(undo.recorded, memory_tools.make_tools(services.memory, lambda: settings.zone)),
-        *map(undo.recorded, ReminderTools(services.reminders).tools()),
-        *map(
-            undo.recorded,
-            PeopleTools(People(settings, redact), services.reminders, services.lists, api).tools(),
-        ),
-        *AgendaTools(services.reminders, Calendars(settings)).tools(),
-        *Intercom(settings, services.speakers, redact).tools(),
         *AdministrationTools(
             api, services.snapshots, services.debug, settings, services.hub, services.prefect
         ).tools(),
@@ -438,9 +428,29 @@ def own_tools(services: Services) -> list[Tool]:
         calculate,
         convert_units,
         *dates.make_tools(settings),
-        *DrawerTools(services.drawer).tools(),
-        attachment_tool(services.router, services.hub, redact),
+        *_personal_tools(services),
     ]
+
+
+def _personal_tools(services: Services) -> list[Tool]:
+    """Return the tools that handle what people say and store."""
+    settings, undo = services.settings, UndoTools(services.journal)
+    people = People(settings, services.gate.redact)
+    undoable = [
+        *ListTools(services.lists).tools(),
+        *memory_tools.make_tools(services.memory, lambda: settings.zone),
+        *ReminderTools(services.reminders).tools(),
+        *PeopleTools(people, services.reminders, services.lists, services.api).tools(),
+    ]
+    tools = [
+        *map(undo.recorded, undoable),
+        *undo.tools(),
+        *AgendaTools(services.reminders, Calendars(settings)).tools(),
+        *Intercom(settings, services.speakers).tools(),
+        *DrawerTools(services.drawer).tools(),
+        attachment_tool(services.router, services.hub),
+    ]
+    return [replace(each, personal=True) for each in tools]
 
 
 def _embedding(

@@ -18,6 +18,8 @@ from standalone.base.redaction import Redactor
 
 KEPT = 2_000
 QUEUED = 500
+# A conversation is passed on as said. What machines print is masked before it gets there.
+_AS_SAID = frozenset({"turn-start", "delta", "choices", "message"})
 
 
 class Watcher:
@@ -62,7 +64,7 @@ class Watcher:
 
 
 class Hub:
-    """Publishes events with increasing sequence numbers and with secrets redacted."""
+    """Publishes events with increasing sequence numbers, redacting all but a conversation."""
 
     def __init__(self, redact: Callable[[str], str] | None = None) -> None:
         self._redact = redact or Redactor()
@@ -73,7 +75,7 @@ class Hub:
 
     def publish(self, kind: Any, conversation: str, /, **data: Any) -> Signal:
         """Send an event to all subscribers; thread-safe."""
-        clean = redacted(data, self._redact)
+        clean = redacted(data, str if kind in _AS_SAID else self._redact)
         with self._lock:
             self._seq += 1
             signal = Signal(
@@ -132,6 +134,11 @@ def redacted(value: Any, redact: Callable[[str], str]) -> Any:
     if isinstance(value, list | tuple):
         return [redacted(item, redact) for item in value]
     return value
+
+
+def storable_value(value: Any) -> Any:
+    """A copy of a JSON value without lone surrogates. Pure."""
+    return redacted(value, str)
 
 
 def _whole(key: Any) -> Any:

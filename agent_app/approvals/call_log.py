@@ -35,7 +35,7 @@ class CallRecord:
         self._signal(tool.name, given, caller, "started")
         if risk is Risk.READ:
             return None
-        return await self._audit.add(tool.name, given, caller, risk=risk)
+        return await self._audit.add(tool.name, _audited(tool, given), caller, risk=risk)
 
     async def ended(
         self,
@@ -71,8 +71,9 @@ class CallRecord:
         self, tool: Tool, given: Arguments, caller: Caller, approval: Approval, why: str
     ) -> None:
         """Record that a call is waiting for approval."""
+        kept = _audited(tool, given)
         await self._audit.add(
-            tool.name, given, caller, risk=approval.risk, outcome="asked", approval=approval.id
+            tool.name, kept, caller, risk=approval.risk, outcome="asked", approval=approval.id
         )
         self._signal(tool.name, given, caller, "asks")
         self._debug.record("asked", tool=tool.name, approval=approval.id, why=why)
@@ -106,7 +107,7 @@ class CallRecord:
         lazily = caller.origin is not Origin.MCP
         row = self._audit.add(
             tool.name,
-            given,
+            _audited(tool, given),
             caller,
             risk=Risk.READ,
             outcome=outcome,
@@ -139,3 +140,8 @@ class CallRecord:
             state=state,
             **more,
         )
+
+
+def _audited(tool: Tool, given: Arguments) -> Arguments:
+    """No mask recognises every secret in a person's words, such as "the code is 8842"."""
+    return {} if tool.personal else given

@@ -1,5 +1,5 @@
 """The gate: the only way to call a tool. It checks arguments and policy, asks for approval, runs
-the tool with a timeout, redacts the result and logs the call.
+the tool with a timeout, redacts what machines printed and logs the call.
 
 A call that has begun continues even if its caller is cancelled, unless its tool is `stoppable`.
 """
@@ -53,6 +53,7 @@ from fleet.home.keys import Forbidden, Keyring, KeyRole, logs_denied
 from fleet.home.settings import Settings
 from fleet.machines.operations.output import visible_to
 from standalone.base.errors import MusterError
+from standalone.base.redaction import MASK
 
 log = logging.getLogger(__name__)
 
@@ -159,6 +160,7 @@ class Gate:
             if tool.by_hand and (caller.by_model or caller.origin is Origin.MCP):
                 raise localized(ToolRefused, "call-by-hand")
             given = await self.settled(tool, validate_arguments(tool, arguments))
+            _refuse_masks(tool, given, caller)
             risk = tool.risk(given)
             decision = self.judged(tool, given, risk, caller)
             if risk is not Risk.READ or decision.verdict is Verdict.ASK:
@@ -243,7 +245,8 @@ class Gate:
             with on_behalf_of(requester):
                 ran = await self._within(tool, given, caller)
             visible = visible_to(caller.role, ran, logs=self._reads_logs(caller))
-            result = shown(visible, self.redact, self.settings.tool_output_limit)
+            redact = str if tool.personal else self.redact
+            result = shown(visible, redact, self.settings.tool_output_limit)
         except MusterError as failure:
             error = self.clean(translated(failure, caller.language))
         if risk is not Risk.READ and (end := result or error):
@@ -396,6 +399,12 @@ class Gate:
 def _need(tool: Tool, given: Arguments, risk: Risk, caller: Caller) -> Need:
     is_click = caller.origin is Origin.PAGE and not caller.by_model
     return needed(Harm(risk, tool.is_harmless(given)), Source.CLICK if is_click else Source.AGENT)
+
+
+def _refuse_masks(tool: Tool, given: Arguments, caller: Caller) -> None:
+    """A model outside the house must not store the mask that it saw in place of the words."""
+    if tool.personal and caller.by_model and MASK in canonical(given):
+        raise localized(ToolRefused, "call-masked")
 
 
 def _require_operator(caller: Caller, tool: str = "") -> None:

@@ -69,7 +69,9 @@ class Tool:
     `idempotent` tools take effect once per `caller.approval`, however often they are run.
     `by_hand` tools always ask, and are neither offered to models and MCP clients nor run for them.
     A call that `is_harmless` needs no approval if it is an operator's own click. A `stoppable`
-    call ends when its caller stops waiting; any other runs to its end.
+    call ends when its caller stops waiting; any other runs to its end. A `personal` tool
+    handles only what people have stored: its result is not masked, and the audit log keeps none
+    of its arguments.
     """
 
     name: str
@@ -85,6 +87,7 @@ class Tool:
     idempotent: bool = False
     by_hand: bool = False
     stoppable: bool = False
+    personal: bool = False
     is_harmless: Callable[[Arguments], bool] = lambda _: False
 
     def title(self, arguments: Arguments, language: str = "en") -> str:

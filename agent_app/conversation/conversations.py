@@ -9,7 +9,7 @@ import logging
 from collections import OrderedDict
 from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import asynccontextmanager
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Any, Protocol
 
 from agent_app.conversation.turn_queue import TurnQueue
@@ -24,6 +24,7 @@ from agent_app.stop_words import is_stop
 from fleet.base.plain_text import one_line
 from fleet.home.keys import KeyRole
 from standalone.base.errors import InvalidRequest, MusterError
+from standalone.base.redaction import Redactor
 
 MAIN = "main"
 CONTINUES = "continues"
@@ -74,7 +75,8 @@ class Conversations:
     read-only lookups for a turn while its message is being committed. `after_turn` does background
     work, which the conversation's next turn cancels. A bare "stop" is answered by `dismiss` if
     something rings, or else by `answer_stop`; if both return None, it is an ordinary turn. A turn
-    that `is_command` does not wait for an older one that is with a model.
+    that `is_command` does not wait for an older one that is with a model. `redact` masks
+    errors; all else is stored as said.
     """
 
     hub: Hub
@@ -87,6 +89,7 @@ class Conversations:
     dismiss: Callable[[Turn], Awaitable[str | None]] | None = None
     drafts: DraftReader | None = None
     is_command: Callable[[Turn], Awaitable[bool]] | None = None
+    redact: Callable[[str], str] = field(default_factory=Redactor)
 
     def __post_init__(self) -> None:
         self._background: dict[str, asyncio.Task[None]] = {}
@@ -283,6 +286,7 @@ class Conversations:
         finally:
             turn.answered.set()
             self._answering.pop(turn.id, None)
+        turn.error = turn.error and self.redact(turn.error)
         await self._store_answer(turn)
         ok = turn.error is None and not turn.failed
         self.hub.publish("turn-end", turn.conversation, turn=turn.id, ok=ok, error=turn.error)

@@ -79,10 +79,10 @@ class Drafts:
             both.create_task(self._read_clauses(draft))
 
     async def _read_words(self, draft: Turn, talkers: Sequence[Expert]) -> None:
-        planner, gate = self.understanding.planner, self.understanding.sources.gate
+        planner = self.understanding.planner
         await self.router.read_draft(
             await self.understanding.lanes.unfinished(draft),
-            gate.redact(draft.text),
+            draft.text,
             conversation=draft.conversation,
             reach=draft.reach,
             excluded=planner.all_but(talkers),

@@ -68,7 +68,7 @@ class FollowUps:
             is_its_end = meta.get("run", meta.get("approval", "")) in {task.run, task.id}
             if is_its_end and task.state not in {*UNFINISHED, "cancelled"}:
                 meta = meta | {"follow_up": _last_key(task)}
-        await self.conversations.tell(conversation, text, meta)
+        await self.conversations.tell(conversation, self.gate.redact(text), meta)
 
     async def _watch(self) -> None:
         while True:

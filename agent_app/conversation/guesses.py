@@ -196,7 +196,7 @@ class Guesser:
                 choice,
             )
         is_note = self._is_statement or has(NOTE, turn.text)
-        if is_note and self.tokens[3:] and not self.gate.redact.holds_secret(turn.text):
+        if is_note and self.tokens[3:]:
             label = translate("doubt-choice", turn.language, intent="remember")
             other = self._reading(NONE).score
             score = _PRIOR + max(other, _PRIOR if self.meaning.verdict is Verdict.UNKNOWN else 0)

@@ -65,7 +65,7 @@ class Lanes:
     async def unfinished(self, turn: Turn) -> Messages:
         """The whole start of the talk lane's request for a text that is still being typed."""
         history = talk_history(_pairs(await self._recent(turn)), turn.said_at)
-        asked = Asked(self.gate.redact(turn.text), [self._today(turn)])
+        asked = Asked(turn.text, [self._today(turn)])
         return [*TALK_PREFIX, *as_messages(history, asked)]
 
     async def talk(self, turn: Turn, talk: Talk, memories: Sequence[Recalled]) -> Messages:
@@ -125,7 +125,7 @@ class Lanes:
     def _asked(self, turn: Turn, text: str, standing: Sequence[str], notes: Sequence[str]) -> Asked:
         standing = [self._today(turn), *standing]
         turn.meta |= {"standing": standing, "notes": [*notes]}
-        return Asked(self.gate.redact(text), standing, notes)
+        return Asked(text, standing, notes)
 
     def _today(self, turn: Turn) -> str:
         today = turn.said_at.astimezone(self.settings.zone)

@@ -146,7 +146,7 @@ async def noted(sentence: Sentence) -> Candidate | None:
     best, second, *_ = meaning.ranking
     is_other = best.intent.name == NONE and second.score < _COMPLAINT
     is_other = is_other and not (await sentence.words()).is_on_topic(await sentence.tokens())
-    if not is_other or sentence.sources.gate.redact.holds_secret(text):
+    if not is_other:
         return None
     label = turn.translate("doubt-choice", intent="remember")
     offer = Question.offering([Choice(label, sentence.call("remember", "remember", text=text))])

@@ -94,9 +94,8 @@ class SmallCall:
     @property
     def _asks_to_remember(self) -> bool:
         """Whether the owner asks to store a fact. Facts mentioned in passing are not stored."""
-        sentence, text = self.sentence, self.sentence.text
-        is_asked = sentence.turn.by_operator and has(NOTE, text) and "?" not in text
-        return is_asked and not sentence.sources.gate.redact.holds_secret(text)
+        text = self.sentence.text
+        return self.sentence.turn.by_operator and has(NOTE, text) and "?" not in text
 
 
 def _spans(text: str) -> list[str]:

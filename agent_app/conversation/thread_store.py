@@ -2,7 +2,6 @@
 
 import json
 import sqlite3
-from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import replace
 
@@ -10,7 +9,7 @@ from pydantic import TypeAdapter, ValidationError
 
 from agent_app.conversation.commit import OF_FACTS, Threads
 from agent_app.conversation.dialogue.thread import Exchange, Thread
-from agent_app.events import redacted
+from agent_app.events import storable_value
 from agent_app.storage.store import Store
 
 _FORMAT = TypeAdapter(Thread)
@@ -20,8 +19,8 @@ _PRUNE = (
 
 
 class ThreadStore:
-    def __init__(self, store: Store, redact: Callable[[str], str]) -> None:
-        self._store, self._redact = store, redact
+    def __init__(self, store: Store) -> None:
+        self._store = store
         self.threads = Threads()
 
     async def load(self) -> None:
@@ -34,11 +33,11 @@ class ThreadStore:
         self.threads.restore(stored)
 
     async def save(self, conversation: str) -> None:
-        """Store a thread with the next commit; an empty one if it holds a secret."""
+        """Store a thread with the next commit; an empty one if it has half a character."""
         thread = _without_facts(self.threads[conversation])
         state = json.dumps(_FORMAT.dump_python(thread), default=str)
-        # A redacted call must not run later, in place of the one that was asked for.
-        if redacted(plain := json.loads(state), self._redact) != plain:
+        # An altered call must not run later, in place of the one that was asked for.
+        if storable_value(plain := json.loads(state)) != plain:
             state = "{}"
 
         def write(connection: sqlite3.Connection) -> None:

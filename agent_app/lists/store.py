@@ -2,7 +2,7 @@
 
 import sqlite3
 from collections import defaultdict
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass, field
 from enum import StrEnum, auto
 
@@ -55,7 +55,6 @@ class Lists:
 
     store: Store
     hub: Hub
-    redact: Callable[[str], str] = str
 
     async def all(self) -> dict[ListName, list[Item]]:
         """The lists that have items: shopping first, then the oldest."""
@@ -156,7 +155,7 @@ class Lists:
         return await self._change(deleting(work))
 
     def _checked(self, texts: Sequence[str]) -> list[str]:
-        texts = [storable(self.redact(text)) for text in texts]
+        texts = [*map(storable, texts)]
         if not texts:
             raise localized(InvalidRequest, "lists-no-items")
         if max(map(len, texts)) > LONGEST_ITEM:

@@ -9,17 +9,15 @@ import json
 import sqlite3
 import zipfile
 import zlib
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
 from datetime import UTC, datetime
-from functools import lru_cache
 from pathlib import Path
 from typing import IO, Any
 
 from pydantic import Field, ValidationError
 
 from agent_app.errors import BadSnapshot
-from agent_app.events import redacted
 from fleet.base.frozen import Frozen
 
 FORMAT = 1
@@ -40,7 +38,6 @@ _LONGEST_MANIFEST = 64 << 10
 _TIGHTEST = 200
 _SMALL = 1 << 20
 _CHUNK = 1 << 20
-_SHORT = 40
 
 _QUERIES = {
     MESSAGES: "SELECT id, conversation, turn, role, text, meta, at FROM messages ORDER BY id",
@@ -48,7 +45,6 @@ _QUERIES = {
     MEMORIES: "SELECT * FROM memories ORDER BY id",
     EMBEDDINGS: "SELECT memory, model, dimension FROM embeddings ORDER BY memory, model",
 }
-_FREE_TEXT = frozenset({"conversation", "turn", "text", "meta", "source", "machine"})
 _VECTORS_QUERY = "SELECT vector FROM embeddings ORDER BY memory, model"
 
 
@@ -70,15 +66,13 @@ class Manifest(Frozen):
     models: list[str] = Field(default_factory=list)
 
 
-def write(
-    path: Path, connection: sqlite3.Connection, name: str, redact: Callable[[str], str]
-) -> Manifest:
+def write(path: Path, connection: sqlite3.Connection, name: str) -> Manifest:
     """Write a consistent copy of the memory tables to `path`, without fsync."""
     connection.execute("BEGIN")
     try:
         with zipfile.ZipFile(path, "w", zipfile.ZIP_DEFLATED, compresslevel=3) as archive:
             members = {
-                member: _write_member(archive, member, _lines(connection, member, redact))
+                member: _write_member(archive, member, _lines(connection, member))
                 for member in LINES
             }
             vectors = (bytes(row["vector"]) for row in connection.execute(_VECTORS_QUERY))
@@ -166,12 +160,6 @@ def read_vector(file: IO[bytes], dimension: int) -> bytes:
     return content
 
 
-def cached(redact: Callable[[str], str]) -> Callable[[str], str]:
-    """Cache the function's results for short texts, since names repeat in every row."""
-    remembered = lru_cache(maxsize=4_096)(redact)
-    return lambda text: remembered(text) if len(text) <= _SHORT else redact(text)
-
-
 def _require_form(archive: zipfile.ZipFile) -> None:
     """Require exactly the expected members, within the size limits, in a known compression."""
     entries = archive.infolist()
@@ -191,16 +179,11 @@ def _require_form(archive: zipfile.ZipFile) -> None:
             raise BadSnapshot("The archive's manifest is too long.")
 
 
-def _lines(
-    connection: sqlite3.Connection, member: str, redact: Callable[[str], str]
-) -> Iterator[bytes]:
-    redact = cached(redact)
+def _lines(connection: sqlite3.Connection, member: str) -> Iterator[bytes]:
     for row in connection.execute(_QUERIES[member]):
         content: dict[str, Any] = dict(row)
         if "meta" in content:
             content["meta"] = json.loads(content["meta"])
-        for name in _FREE_TEXT & content.keys():
-            content[name] = redacted(content[name], redact)
         yield json.dumps(content, ensure_ascii=False).encode() + b"\n"
 
 

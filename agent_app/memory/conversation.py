@@ -7,7 +7,7 @@ from collections.abc import Awaitable, Callable, Mapping
 from datetime import UTC, datetime
 from typing import Any
 
-from agent_app.events import redacted
+from agent_app.events import storable_value
 from agent_app.memory.windows import (
     MESSAGE_OVERHEAD,
     CountTokens,
@@ -22,7 +22,6 @@ from agent_app.memory.windows import (
 from agent_app.records import Message, Role
 from agent_app.storage.store import Store
 from fleet.base.plain_text import storable
-from standalone.base.redaction import Redactor
 
 _log = logging.getLogger(__name__)
 
@@ -35,12 +34,11 @@ Ask = Callable[[str], Awaitable[str]]
 class ConversationLog:
     """Every conversation's messages and summary, in the agent's database.
 
-    Messages are redacted and committed before `append` returns.
+    Messages are stored as said, and committed before `append` returns.
     """
 
-    def __init__(self, store: Store, *, redact: Callable[[str], str] | None = None) -> None:
+    def __init__(self, store: Store) -> None:
         self._store = store
-        self._redact = redact or Redactor()
 
     async def append(
         self,
@@ -51,8 +49,8 @@ class ConversationLog:
         meta: Mapping[str, Any] | None = None,
     ) -> Message:
         """Add a message at the end of a conversation."""
-        clean = self._redact(storable(text))
-        kept = json.dumps(redacted(dict(meta or {}), self._redact), default=str)
+        clean = storable(text)
+        kept = json.dumps(storable_value(dict(meta or {})), default=str)
         at = datetime.now(UTC)
 
         def insert(connection: sqlite3.Connection) -> int:
@@ -120,7 +118,7 @@ class ConversationLog:
 
         Does nothing if the stored summary already covers more messages.
         """
-        row = (conversation, upto, self._redact(storable(text)), datetime.now(UTC).isoformat())
+        row = (conversation, upto, storable(text), datetime.now(UTC).isoformat())
 
         await self._store.execute(
             "INSERT INTO summaries (conversation, upto, text, at) VALUES (?, ?, ?, ?)"

@@ -24,7 +24,6 @@ from agent_app.storage.store import Store
 from agent_app.undo.recording import deleting, undoable
 from fleet.base.plain_text import storable
 from standalone.base.errors import InvalidRequest
-from standalone.base.redaction import Redactor
 
 KINDS = ("fact", "episode")
 LONGEST = 4_000
@@ -55,13 +54,11 @@ class Memory:
         embedder: Embedder,
         directory: Path,
         *,
-        redact: Callable[[str], str] | None = None,
         engine: Callable[[int], tuple[Engine, str]] | None = None,
     ) -> None:
         self._store = store
         self.embedder = embedder
         self.remarks = Remarks(store)
-        self._redact = redact or Redactor()
         self._index = LiveIndex(store, embedder.name, embedder.dimension, directory, engine=engine)
         self._counts: Counter[str] = Counter()
         self._frequencies = Frequencies()
@@ -86,7 +83,7 @@ class Memory:
     async def add_many(self, new: Sequence[tuple[str, str, str, str | None]]) -> list[int]:
         """Add several (kind, text, source, machine) tuples atomically."""
         cleaned = [
-            (_kind(kind), self._clean(text), self._redact(storable(source)), machine)
+            (_kind(kind), self._clean(text), storable(source), machine)
             for kind, text, source, machine in new
         ]
         vectors = await self._backlog.embed([text for _, text, _, _ in cleaned])
@@ -119,7 +116,7 @@ class Memory:
         def work(connection: sqlite3.Connection) -> tuple[int, NewMemory]:
             old = rows.get(connection, number)
             rows.require_valid(old)
-            origin = old.source if source is None else self._redact(storable(source))
+            origin = old.source if source is None else storable(source)
             vector = None if vectors is None else vectors[0]
             new = NewMemory(old.kind, clean, origin, old.machine, vector)
             new_number = rows.insert(connection, new, self.embedder.name, at)
@@ -297,7 +294,7 @@ class Memory:
         return {number: likeness for number, likeness in found if likeness >= _LEAST_LIKENESS}
 
     def _clean(self, text: str) -> str:
-        clean = self._redact(storable(text)).strip()
+        clean = storable(text).strip()
         if not clean:
             raise InvalidRequest("There is nothing to remember.", remedy="Enter some text.")
         if len(clean) > LONGEST:

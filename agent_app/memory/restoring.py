@@ -3,7 +3,7 @@
 import json
 import sqlite3
 import zipfile
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import UTC
 from typing import Any, Literal
@@ -12,7 +12,7 @@ import numpy as np
 from pydantic import AwareDatetime, Field
 
 from agent_app.errors import BadSnapshot
-from agent_app.events import redacted
+from agent_app.events import storable_value
 from agent_app.memory import archive as archives
 from agent_app.records import Role
 from fleet.base.frozen import Frozen
@@ -21,8 +21,6 @@ from fleet.base.plain_text import storable
 _LARGEST_ID = 1 << 53
 _MOST_DIMENSIONS = 16_384
 _LENGTH_TOLERANCE = 1e-3
-
-Redact = Callable[[str], str]
 
 
 class MessageRow(Frozen):
@@ -61,7 +59,7 @@ class EmbeddingRow(Frozen):
 
 @dataclass(frozen=True)
 class Content:
-    """An archive's rows, validated, redacted and ready to insert."""
+    """An archive's rows, validated and ready to insert."""
 
     messages: list[tuple[Any, ...]]
     summaries: list[tuple[Any, ...]]
@@ -69,27 +67,26 @@ class Content:
     embeddings: list[tuple[Any, ...]]
 
 
-def read(archive: zipfile.ZipFile, redact: Redact) -> Content:
+def read(archive: zipfile.ZipFile) -> Content:
     """Read all rows of an archive; blocking. Raises BadSnapshot at the first invalid row."""
-    clean = archives.cached(lambda text: redact(storable(text)))
     return Content(
         messages=[
             (
                 row.id,
-                clean(row.conversation),
-                clean(row.turn),
+                storable(row.conversation),
+                storable(row.turn),
                 row.role.value,
-                clean(row.text),
-                json.dumps(redacted(row.meta, clean)),
+                storable(row.text),
+                json.dumps(storable_value(row.meta)),
                 row.at.astimezone(UTC).isoformat(),
             )
             for row in archives.read_rows(archive, archives.MESSAGES, MessageRow)
         ],
         summaries=[
             (
-                clean(row.conversation),
+                storable(row.conversation),
                 row.upto,
-                clean(row.text),
+                storable(row.text),
                 row.at.astimezone(UTC).isoformat(),
             )
             for row in archives.read_rows(archive, archives.SUMMARIES, SummaryRow)
@@ -98,9 +95,9 @@ def read(archive: zipfile.ZipFile, redact: Redact) -> Content:
             (
                 row.id,
                 row.kind,
-                clean(row.text),
-                clean(row.source),
-                None if row.machine is None else clean(row.machine),
+                storable(row.text),
+                storable(row.source),
+                None if row.machine is None else storable(row.machine),
                 row.valid_from.astimezone(UTC).isoformat(),
                 row.valid_to and row.valid_to.astimezone(UTC).isoformat(),
                 row.superseded_by,

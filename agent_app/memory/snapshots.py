@@ -21,7 +21,6 @@ from fleet.base.frozen import Frozen
 from fleet.base.given_names import given_name
 from standalone.base.atomic_files import atomic_replace, remove_leftovers, sync_paths
 from standalone.base.errors import InvalidRequest
-from standalone.base.redaction import Redactor
 
 _log = logging.getLogger(__name__)
 
@@ -61,10 +60,8 @@ class Snapshots:
     directory: Path
     open_approvals: Callable[[], Awaitable[Sequence[Any]]]
     loaded: Callable[[], Awaitable[None]]
-    redact: Callable[[str], str] | None = None
 
     def __post_init__(self) -> None:
-        self._redact = self.redact or Redactor()
         self._alone = asyncio.Lock()
         self.directory.mkdir(parents=True, exist_ok=True, mode=0o700)
         remove_leftovers(self.directory)
@@ -162,7 +159,7 @@ class Snapshots:
             # A separate connection reads a consistent state without blocking writers.
             with closing(sqlite3.connect(uri, uri=True, isolation_level=None)) as connection:
                 connection.row_factory = sqlite3.Row
-                manifest = archives.write(written, connection, name, self._redact)
+                manifest = archives.write(written, connection, name)
             atomic_replace(written, path)
         except BaseException:
             written.unlink(missing_ok=True)
@@ -188,7 +185,7 @@ class Snapshots:
         """Read and verify the rows before the transaction, to keep it short."""
         with archives.opened(path) as archive:
             archives.verify(archive)
-            return read(archive, self._redact)
+            return read(archive)
 
     def _read_all(self) -> Sequence[Snapshot]:
         found: list[Snapshot] = []

@@ -176,7 +176,8 @@ class ModelTools:
         self.threads.commit(turn, Effects([made], question=self._question(turn, name, result)))
         if "approval" in result.data:
             return result
-        call = self.gate.redact(compact(as_offered(name, given)))
+        call = compact(as_offered(name, given))
+        call = call if tool.personal else self.gate.redact(call)
         details = f"{turn.meta.get('details', '')}\n\n{call}\n{result.whole}"
         turn.meta["details"] = truncated(details.strip(), _LONGEST_DETAILS)
         is_mendable = result.data.get("unfit") or (name == "code_runner" and not result.ok)

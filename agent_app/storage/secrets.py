@@ -1,4 +1,4 @@
-"""The host's secrets, and the redactor that removes them from all that is stored or sent."""
+"""The host's secrets, and the redactor that removes them from logs and machines' output."""
 
 import base64
 import json

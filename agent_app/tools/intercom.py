@@ -25,7 +25,6 @@ _TEXT = {"type": "string", "minLength": 1, "maxLength": 300, "description": "The
 class Intercom(ToolSet):
     settings: Settings
     speakers: Speakers
-    redact: Callable[[str], str]
 
     @tool(takes({"room": _ROOM, "text": _TEXT}, "room", "text"), timeout=_PLAY_SECONDS + 5)
     async def tell_room(self, given: Arguments, caller: Caller) -> ToolResult:
@@ -38,7 +37,7 @@ class Intercom(ToolSet):
             names = join_and([*known], language)
             text = translate("room-talk-unknown", language, count=len(known), rooms=names)
             return ToolResult(ok=False, text=text)
-        words = self.redact(given["text"]).strip().rstrip(".!?")
+        words = given["text"].strip().rstrip(".!?")
         is_clause = words.partition(" ")[0].casefold() in word_list("room-talk-conjunctions")
         key = "room-talk-relayed" if is_clause else "room-talk-message"
         message = translate(key, language, text=literal(words))

@@ -224,4 +224,4 @@ class UtteranceAggregator(FrameProcessor):
         return partial(self._services.matcher.match, machines=machines, first=self._state.language)
 
     def _caption(self, text: str, *, final: bool) -> None:
-        self._client.send(rtvi.user_transcription(self._services.gate.redact(text), final=final))
+        self._client.send(rtvi.user_transcription(text, final=final))

@@ -219,10 +219,9 @@ class PlaybackTracker(FrameProcessor):
     This processor comes after the output transport, which releases frames at playback speed.
     """
 
-    def __init__(self, state: CallState, redact: Callable[[str], str]) -> None:
+    def __init__(self, state: CallState) -> None:
         super().__init__(enable_direct_mode=True)
         self._state = state
-        self._redact = redact
 
     async def process_frame(self, frame: Frame, direction: FrameDirection) -> None:
         await super().process_frame(frame, direction)
@@ -230,7 +229,7 @@ class PlaybackTracker(FrameProcessor):
         match frame:
             case AggregatedTextFrame() if not isinstance(frame, TTSTextFrame):
                 state.recent_speech.append(frame.text)
-                caption = rtvi.bot_output(self._redact(frame.text), frame.id, spoken=True)
+                caption = rtvi.bot_output(frame.text, frame.id, spoken=True)
                 state.connection.send(caption)
             case BotStartedSpeakingFrame():
                 state.bot_speaking, state.read_back = True, None

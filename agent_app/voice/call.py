@@ -84,7 +84,7 @@ class VoiceCall:
             recognition=[segmenter, stt],
             user_aggregator=self._aggregator,
             synthesis=[self._announcer, shortener, tts],
-            playback=[PlaybackTracker(self._state, self._services.gate.redact)],
+            playback=[PlaybackTracker(self._state)],
         )
 
     async def _converse(self) -> None:

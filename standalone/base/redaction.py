@@ -26,8 +26,10 @@ _NAMED = re.compile(
     (?P<sign> \s* [:=] \s*)
     (?! muster [ ] machine [ ] token [ ] )  # the command in our own remedies
     (?! \?\} )  # the end of ${PASSWORD:?}
+    (?! \\? \[redacted (?: :[\d.]+ )? \\? \] )  # a mask, perhaps escaped for Markdown
     (?P<value> "(?:[^"\\]|\\.)*" | '(?:[^'\\]|\\.)*'
-        | \$\{ [^{}"'\n]{1,200} \} [^\s,;}\]]* | [^\s,;}\]]+ )
+        | \$\{ [^{}"'\n]{1,200} \} [^\s,;}\]]*
+        | (?: \[ [^\s\[\]]{0,200} \] | [^\s,;}\]] )+ )
     """
 )
 _URL_CREDENTIALS = re.compile(r"(?<=://)(?!\[redacted:[\d.]+\]@)[^/\s:@]+:[^/\s@]+(?=@)")

@@ -239,17 +239,16 @@ def test_secrets_are_nowhere(stand: Stand, owner: Owner):
     owner.http.put("/api/debug", json={"enabled": True})
     settings.secrets_file.write_text(json.dumps(OTHER_DOMAIN | {"old": SECRETS["site"]}))
     with CommandLines() as processes:
-        said = [owner.says(f"remember that lab-1 has the password {SECRETS['site']}")]
         approval = owner.asked(owner.says("provision lab-1"))
         assert "after: /etc/hosts" in approval["preview"]
         settings.secrets_file.write_text(json.dumps(OTHER_DOMAIN | BAD | {"old": SECRETS["site"]}))
         owner.says("approve")
         owner.is_told("failed", RUN_SECONDS)
         wait_until(settings.todo_file.exists, "the failure in TODO.md", 60, stand.explain)
-        said += [owner.says("why did it fail?"), owner.says("what do you know about lab-1?")]
+        said = [owner.says("why did it fail?")]
         said.append(owner.calls("ssh", machine=MACHINE, command=["cat", "/etc/hosts"]))
     assert SECRETS["site"] in stand.on_machine(MACHINE, "cat", "/etc/hosts")
-    assert [] == [answer for answer in said[1:] if MASK not in json.dumps(answer)]
+    assert [] == [answer for answer in said if MASK not in json.dumps(answer)]
     owner.http.post("/api/state/save", json={"name": "canaries"})
     archive = owner.http.get("/api/state/canaries/export").content
     owner.http.put("/api/debug", json={"enabled": False})

@@ -50,7 +50,7 @@ def sources_in(
     embedder = LazyEmbedder("off", home, home)
     memory = Memory(room.store, embedder, home / "memory")
     model = MeaningModel(MATCHER, embedder, home, home / "examples.json")
-    lists = Lists(room.store, room.hub, gate.redact)
+    lists = Lists(room.store, room.hub)
     reminders = Reminders(room.store, room.hub, lambda: datetime.now(UTC))
     undoer = Undoer(AsyncMock(return_value=[]), AsyncMock(return_value=None))
     return Sources(

@@ -203,7 +203,7 @@ class WebStage:
             settings,
             self.debug,
         )
-        self.log = ConversationLog(self.store, redact=redact)
+        self.log = ConversationLog(self.store)
 
         async def open_session(conversation: str) -> QuickSession:
             return QuickSession(conversation, self)
@@ -243,7 +243,7 @@ class WebStage:
             debug=self.debug,
             conversations=self.conversations,
             speech=SpeechEngines(settings),
-            lists=Lists(self.store, self.hub, self.gate.redact),
+            lists=Lists(self.store, self.hub),
             reminders=Reminders(self.store, self.hub, lambda: datetime.now(settings.zone)),
             drawer=Drawer(self.store, self.memory.embedder, settings),
             # Only voice calls use these, and their tests run the whole agent.

@@ -5,7 +5,7 @@ The model that reads a file has no tools, so what the file says can at most end 
 
 import asyncio
 import re
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass, field
 
 from agent_app.approvals.tool import Arguments, Tool, takes, tool
@@ -64,7 +64,7 @@ class _Read:
     messages: Messages = field(default_factory=list)
 
 
-def attachment_tool(router: Router, hub: Hub, redact: Callable[[str], str]) -> Tool:
+def attachment_tool(router: Router, hub: Hub) -> Tool:
     """Build the tool. Its `data` holds the file's `name`, and `by`: the expert, or None."""
     earlier: dict[str, _Read] = {}
 
@@ -81,7 +81,7 @@ def attachment_tool(router: Router, hub: Hub, redact: Callable[[str], str]) -> T
             del earlier[old]
         passages = await asyncio.to_thread(passages_of, document)
         question = arguments.get("question", "")
-        reading = _Reading(router, hub, redact, caller, read, passages)
+        reading = _Reading(router, hub, caller, read, passages)
         try:
             text = await reading.answer(question)
         except NoExpert:
@@ -109,7 +109,6 @@ class _Reading:
 
     router: Router
     hub: Hub
-    redact: Callable[[str], str]
     caller: Caller
     read: _Read
     passages: Sequence[Passage]
@@ -212,7 +211,7 @@ class _Reading:
     def _message(self, text: str, question: str) -> dict[str, str]:
         file = f"<file>\n{_TAG.sub('‹', text)}\n</file>\n" if text else ""
         asked = self._say("attachment-question", question=question)
-        return {"role": "user", "content": self.redact(f"{file}{asked}")}
+        return {"role": "user", "content": f"{file}{asked}"}
 
     def _report(self, text: str, used: Sequence[Passage]) -> str:
         """The text under a line that says where it is from."""

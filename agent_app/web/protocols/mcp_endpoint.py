@@ -25,6 +25,7 @@ from agent_app.approvals.tool import takes
 from agent_app.errors import UnknownApproval
 from agent_app.records import ApprovalState, Caller, Origin, Reach, ToolResult
 from agent_app.runs.task_log import TaskLog
+from agent_app.storage.secrets import cleaned
 from agent_app.tools.machines.conditions import listed_once
 from agent_app.tools.schemas import inlined, portable
 from agent_app.tools.toolbox import Offer, Toolbox, compact, next_calls
@@ -102,10 +103,13 @@ class McpEndpoint:
             # for it.
             agent_url = str(request.base_url).rstrip("/")
             if params.name == SAY:
-                return told(await self._say(arguments, key), agent_url)
-            caller = caller_of(key, str(context.request_id))
-            work = self._call_gate(params.name, arguments, caller)
-            return told(await self._services.on_main(work), agent_url)
+                result = await self._say(arguments, key)
+            else:
+                caller = caller_of(key, str(context.request_id))
+                work = self._call_gate(params.name, arguments, caller)
+                result = await self._services.on_main(work)
+            # The client's model may run outside the house, so people's own words are masked too.
+            return told(cleaned(result, self._services.gate.redact), agent_url)
         except MusterError as error:
             return _text(str(error), is_error=True)
 

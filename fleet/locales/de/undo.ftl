@@ -39,3 +39,6 @@ undo-no-question = Nichts wurde gelöscht: Dazu ist keine Frage offen. Sag es no
 undo-only-owner = Nichts wurde gelöscht. Mehreres lösche ich nur nach deinem eigenen Ja.
 title-confirm-deletion = Löschen
 title-undo-household = Die letzte Änderung zurücknehmen
+
+call-masked = Nichts wurde geändert, weil das Modell einige dieser Wörter nur verdeckt gesehen hat.
+call-masked-remedy = Sag es als kurzen Auftrag, etwa „merk dir, dass …“, oder trag es auf der Seite ein.

@@ -39,3 +39,6 @@ undo-no-question = Nothing was deleted: no question about that is open. Ask agai
 undo-only-owner = Nothing was deleted. Only the owner's own yes deletes several things.
 title-confirm-deletion = Delete them
 title-undo-household = Undo the last change
+
+call-masked = Nothing was changed, because the model saw some of these words only as a mask.
+call-masked-remedy = Say it as a short request, such as “remember that …”, or enter it on the page.

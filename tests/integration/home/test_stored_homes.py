@@ -340,7 +340,7 @@ def test_the_audit_log_and_the_latest_backup_are_read(old: Settings, registry: R
 def test_a_task_and_its_conversations_thread_are_read(old: Settings) -> None:
     with closing(Store(old.agent_dir / "agent.db")) as store:
         task = asyncio.run(TaskLog(store).get("b5ddf8b837bd4384ada31c175c69a888"))
-        asyncio.run((threads := ThreadStore(store, str)).load())
+        asyncio.run((threads := ThreadStore(store)).load())
     assert ("Install htop on lab-1", "unverified") == (task.titles["en"], task.state)
     assert "install htop on lab-1" == threads.threads["main"].exchanges[0].text
 

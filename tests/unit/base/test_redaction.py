@@ -40,9 +40,15 @@ def test_what_looks_secret_is_masked(text: str, gone: str) -> None:
     assert MASK in masked
 
 
+@pytest.mark.parametrize("value", [MASK, "[hunter2]", "hunter[2]", "[hunter]2"])
+def test_a_value_with_brackets_becomes_one_mask(value: str) -> None:
+    assert f"[password: {MASK}]" == Redactor()(f"[password: {value}]")
+
+
 @pytest.mark.parametrize(
     "text",
     [
+        r"password: \[redacted\]",
         "no secret here",
         "ok: [lab-1] => changed",
         "password: null",

@@ -68,19 +68,6 @@ def test_messages_come_in_pages(tmp_path: Path) -> None:
     on_log(tmp_path, scenario)
 
 
-def test_secrets_do_not_reach_the_conversation(tmp_path: Path) -> None:
-    """Text, meta and summary are redacted before they are stored."""
-
-    async def scenario(log: ConversationLog) -> None:
-        canary = "password=hunter2canary"
-        await log.append("c", "t", Role.USER, canary, {"deep": [{"a": canary}]})
-        await log.save_summary("c", 1, canary)
-
-    on_log(tmp_path, scenario)
-    for path in tmp_path.iterdir():
-        assert b"hunter2canary" not in path.read_bytes()
-
-
 def test_text_of_any_kind_is_kept(tmp_path: Path) -> None:
     """NUL and lone surrogates, which SQLite cannot keep, do no harm."""
 

@@ -11,7 +11,6 @@ from agent_app.errors import UnknownMemory
 from agent_app.memory.facts import LONGEST
 from agent_app.records import Recalled
 from standalone.base.errors import InvalidRequest
-from standalone.base.redaction import MASK
 from tests.support.agent_memory import WordVectors, memory_in, until
 
 
@@ -151,20 +150,6 @@ def test_what_cannot_be_remembered_is_refused(tmp_path: Path, kind: str, text: s
             with pytest.raises(InvalidRequest):
                 await memory.add(kind, text, "anna")
             assert [] == await memory.listing()
-
-    asyncio.run(scenario())
-
-
-def test_secrets_are_not_remembered(tmp_path: Path) -> None:
-    """What looks like a secret is masked before it reaches the database."""
-
-    async def scenario() -> None:
-        async with memory_in(tmp_path) as memory:
-            number = await memory.add("fact", "the password: hunter2canary", "token=hunter2canary")
-            remembered = await memory.get(number)
-            assert MASK in remembered.text
-            for content in _contents(tmp_path):
-                assert b"hunter2canary" not in content
 
     asyncio.run(scenario())
 

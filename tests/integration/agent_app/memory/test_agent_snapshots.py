@@ -24,10 +24,7 @@ from agent_app.memory.snapshots import AUTOMATIC_KEPT, Snapshots
 from agent_app.records import Role
 from agent_app.storage.store import Store
 from standalone.base.errors import InvalidRequest
-from standalone.base.redaction import Redactor
 from tests.support.agent_memory import WordVectors
-
-CANARY = "hunter2canary"
 
 
 @dataclass
@@ -42,11 +39,9 @@ class Agent:
 
 
 @asynccontextmanager
-async def agent_in(
-    folder: Path, redact: Callable[[str], str] | None = None
-) -> AsyncIterator[Agent]:
+async def agent_in(folder: Path) -> AsyncIterator[Agent]:
     store = Store(folder / "agent.db")
-    memory = Memory(store, WordVectors(), folder / "memory", redact=redact)
+    memory = Memory(store, WordVectors(), folder / "memory")
     approvals: list[Any] = []
 
     async def open_approvals() -> list[Any]:
@@ -57,7 +52,6 @@ async def agent_in(
         folder / "snapshots",
         open_approvals=open_approvals,
         loaded=memory.reload,
-        redact=redact,
     )
     await memory.start()
     try:
@@ -246,29 +240,6 @@ def test_a_snapshot_travels(tmp_path: Path) -> None:
             assert "second" == (await other.snapshots.import_(path.read_bytes(), "second")).name
             await other.snapshots.load("second")
         assert dump(tmp_path / "here") == dump(tmp_path / "there")
-
-    asyncio.run(scenario())
-
-
-def test_secrets_are_neither_saved_nor_taken_in(tmp_path: Path) -> None:
-    """A secret that became known later is masked in the archive, and one in a foreign archive
-    before it reaches the database.
-    """
-
-    async def scenario() -> None:
-        async with agent_in(tmp_path / "careless", redact=str) as agent:
-            await agent.memory.add("fact", f"canary {CANARY}", "anna")
-            await agent.snapshots.save("leaky")
-            foreign = await agent.snapshots.export("leaky")
-        async with agent_in(tmp_path / "careless", redact=Redactor([CANARY])) as agent:
-            await agent.snapshots.save("clean")
-            with zipfile.ZipFile(await agent.snapshots.export("clean")) as archive:
-                for name in archive.namelist():
-                    assert CANARY.encode() not in archive.read(name)
-        async with agent_in(tmp_path / "careful", redact=Redactor([CANARY])) as agent:
-            await agent.snapshots.import_(foreign)
-            await agent.snapshots.load("leaky")
-            assert CANARY not in str(dump(tmp_path / "careful"))
 
     asyncio.run(scenario())
 

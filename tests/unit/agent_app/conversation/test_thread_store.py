@@ -6,8 +6,6 @@ from contextlib import closing
 from dataclasses import replace
 from pathlib import Path
 
-import pytest
-
 from agent_app.conversation.commit import Effects, Made, committed
 from agent_app.conversation.dialogue.thread import Choice, Question, Thread
 from agent_app.conversation.thread_store import ThreadStore
@@ -28,7 +26,7 @@ def after(text: str) -> Thread:
 
 def restarted(home: Path, threads: Mapping[str, Thread], damage: str = "") -> dict[str, Thread]:
     async def go(store: Store) -> dict[str, Thread]:
-        old, new = (ThreadStore(store, lambda text: text.replace("hunter2", "*")) for _ in range(2))
+        old, new = ThreadStore(store), ThreadStore(store)
         old.threads.restore(threads)
         await asyncio.gather(*map(old.save, threads), store.execute(damage))
         await new.load()
@@ -43,10 +41,9 @@ def test_the_latest_hundred_threads_come_back_whole(tmp_path: Path) -> None:
     assert threads | {"0": Thread()} == restarted(tmp_path, threads)
 
 
-@pytest.mark.parametrize("text", ["log in with hunter2", "half of \ud83d"])
-def test_what_cannot_be_stored_leaves_no_older_subject(tmp_path: Path, text: str) -> None:
+def test_what_cannot_be_stored_leaves_no_older_subject(tmp_path: Path) -> None:
     restarted(tmp_path, {"main": after("what is up")})
-    assert {"main": Thread()} == restarted(tmp_path, {"main": after(text)})
+    assert {"main": Thread()} == restarted(tmp_path, {"main": after("half of \ud83d")})
 
 
 def test_an_unreadable_thread_starts_empty(tmp_path: Path) -> None:

@@ -60,7 +60,7 @@ def test_only_new_speech_follows_an_interruption(is_paused: bool, interruptions:
         serializer = VoiceSerializer(state, asyncio.Event(), AsyncMock())
         output = voice_transport(state, serializer).output()
         output._write_audio_sleep = AsyncMock()  # without pacing, no step depends on the clock
-        worker = PipelineWorker(Pipeline([output, PlaybackTracker(state, str)]), enable_rtvi=False)
+        worker = PipelineWorker(Pipeline([output, PlaybackTracker(state)]), enable_rtvi=False)
         runner = WorkerRunner(handle_sigint=False)
         await runner.add_workers(worker)
 

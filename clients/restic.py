@@ -245,10 +245,13 @@ class Restic:
         """Check the repository's structure, and that none of its files is missing."""
         self._run_locking("check")
 
-    def extract(self, snapshot: Snapshot, folder: Path) -> None:
-        """Unpack and verify a backup. Works on a full or read-only repository."""
-        stored = self.snapshot_of(snapshot.id)
-        self._run("restore", "--no-lock", "--verify", f"--target={folder}", stored)
+    def extract(self, snapshot: Snapshot, folder: Path, only: Sequence[str] = ()) -> None:
+        """Unpack and verify a backup, or `only` the paths that match these patterns.
+
+        Works on a full or read-only repository.
+        """
+        stored, included = self.snapshot_of(snapshot.id), (f"--include={each}" for each in only)
+        self._run("restore", "--no-lock", "--verify", f"--target={folder}", *included, stored)
 
     def _is_retired(self) -> bool:
         from fleet.backups.keeper_address import is_retired  # noqa: PLC0415 - SQLAlchemy is slow

@@ -60,6 +60,13 @@ def values(database: Path, table: str) -> set[str]:
         return {row[0] for row in connection.execute(f"SELECT * FROM {table}")}  # noqa: S608 - ours
 
 
+def rows(database: Path, table: str, columns: Sequence[str]) -> list[tuple[str | None, ...]]:
+    """Some columns of a table, as text."""
+    listed = ", ".join(f"CAST({each} AS TEXT)" for each in columns)
+    with _opened(database) as connection:
+        return connection.execute(f"SELECT {listed} FROM {table}").fetchall()  # noqa: S608 - ours
+
+
 @contextmanager
 def _opened(database: Path) -> Iterator[sqlite3.Connection]:
     try:

@@ -3,7 +3,7 @@
 Prefect starts its late run the moment a laptop wakes, often before the network is back.
 A volume's first backup is made up too, if the deployment of its job has made none, and so are the
 copies that a repository has missed. A new control node gets its first backup this way.
-After a revocation or a mute, the home is backed up at once.
+After a change of access, the home is backed up at once.
 """
 
 import asyncio
@@ -101,7 +101,7 @@ class MissedBackup(WorkerThread):
             self._was_away = False
 
     def save_withdrawal(self) -> None:
-        """Start one backup for a revocation or mute that no backup has yet. Raises MusterError."""
+        """Start one backup for a change of access that no backup has yet. Raises MusterError."""
         asked = backup_wanted.since(self._settings.home)
         if asked is None or asked == self._granted or not repository.is_configured(self._settings):
             return
@@ -109,9 +109,7 @@ class MissedBackup(WorkerThread):
         if saved_at and saved_at > asked:
             self._granted = asked
         elif any(self._in_reach()) and is_scheduled(self._prefect) and not self._is_under_way():
-            self._start(
-                f"wanted-{asked.timestamp()}", "save a revocation or a mute", backup_wanted.TAG
-            )
+            self._start(f"wanted-{asked.timestamp()}", "save a change of access", backup_wanted.TAG)
             self._granted = asked
 
     def _start(self, key: str, name: str, *more_tags: str) -> None:

@@ -101,16 +101,16 @@ def _set_aside(state: State, counts: dict[str, int]) -> list[Text]:
 
 
 def _kept(state: State) -> list[Text]:
-    from fleet.home.state.files import NAMED_KEYS, OWNER_KEYS, declaration_of
+    from fleet.home.state.files import ACCESS, declaration_of
     from fleet.home.state.survey import damaged_files
 
-    damaged = [
-        name
+    damaged = {
+        str(name): declared in ACCESS and declared.is_deletable
         for name in damaged_files(state.settings.home)
         if (declared := declaration_of(name)) and declared.kind.is_kept
-    ]
-    keys = [str(name) for name in damaged if name in {NAMED_KEYS, OWNER_KEYS}]
-    others = ", ".join(name for name in map(str, damaged) if name not in keys)
+    }
+    keys = [name for name, is_withdrawn in damaged.items() if is_withdrawn]
+    others = ", ".join(name for name in damaged if name not in keys)
     return [
         Text("self-rollback-kept"),
         *(Text("self-rollback-keys", name=name) for name in keys),

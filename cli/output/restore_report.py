@@ -10,7 +10,7 @@ from pathlib import Path
 
 import typer
 
-from fleet.backups import recovery, repository
+from fleet.backups import contents, recovery, repository
 from fleet.backups.local import lacks_place
 from fleet.cluster import credentials, volumes
 from fleet.home import active, control_node
@@ -22,6 +22,7 @@ from fleet.machines.own_computer import own_machine
 from runtime.opening import known_machines
 from runtime.terminal.render import print_json
 from standalone.base.errors import SetupFailed
+from tasks.backups.access import SUPERSEDED
 from tasks.backups.restore import Restored
 
 _DATABASES = {
@@ -34,6 +35,7 @@ def report(settings: Settings, done: Restored, *, as_json: bool) -> None:
     is_node = bool(control_node.addresses())
     restored = [*_state(settings, done), *(_services if is_node else _site)(settings, done)]
     to_do = [*(_on_control_node if is_node else _under_up)(settings, done), *_to_do(settings, done)]
+    to_do += _superseded(done)
     backup = done.plan.backup
     if as_json:
         print_json(
@@ -50,6 +52,15 @@ def _state(settings: Settings, done: Restored) -> Iterator[str]:
     yield f"the registry; machines: {len(known_machines(settings))}"
     yield from (text for name, text in _DATABASES.items() if name in done.plan.manifest.databases)
     yield f"the files in {settings.home}, such as keys, certificates and snapshots"
+
+
+def _superseded(done: Restored) -> Iterator[str]:
+    folder = done.folder / SUPERSEDED
+    if names := ", ".join(str(Path(*each.parts[1:])) for each in contents.files_below(folder)):
+        yield (
+            f"These files grant access, so they keep their newest version: {names}. If you need "
+            f"anything from the backup's, they are in {folder}"
+        )
 
 
 def _site(settings: Settings, done: Restored) -> Iterator[str]:

@@ -1,6 +1,7 @@
 """Decides which files the standby gets on every change, and when the others are sent again."""
 
 import hashlib
+import json
 from collections.abc import Mapping, Sequence
 from datetime import datetime
 from functools import lru_cache
@@ -20,7 +21,7 @@ _AGENTS_DATABASE = Path("databases/agent.db")
 
 @lru_cache(maxsize=16_384)
 def is_recent(name: Path) -> bool:
-    """Whether a backup's path is sent at each change: the agent's data, facts and choices. Pure."""
+    """Whether a path is sent at each change: the agent's data, access, facts and choices. Pure."""
     if name.parts[0] != "home":
         return name == _AGENTS_DATABASE
     inner = name.relative_to("home")
@@ -55,8 +56,8 @@ def edition(settings: Settings, fleet: Sequence[Machine], now: datetime) -> str:
     known = sorted(
         (m.id, m.name, m.address or "", m.can_be_managed, m.ssh_host_keys) for m in fleet
     )
-    labels = [sorted(each.labels.items()) for each in sorted(fleet, key=lambda each: each.id)]
-    parts = (control_node.stamp(), status.read(settings.home).saved_at, known, labels, now.date())
+    chosen = json.dumps({m.id: (m.labels, m.variables) for m in fleet}, sort_keys=True)
+    parts = (control_node.stamp(), status.read(settings.home).saved_at, known, chosen, now.date())
     return hashlib.sha256(repr(parts).encode()).hexdigest()[:16]
 
 

@@ -24,7 +24,7 @@ from pydantic import Field, ValidationError
 from fleet.base.frozen import Frozen
 from fleet.base.given_names import given_name
 from fleet.base.messages import localized
-from fleet.home import backup_wanted, room_rights
+from fleet.home import room_rights
 from fleet.home.settings import Settings
 from standalone.base import locks
 from standalone.base.atomic_files import atomic_write
@@ -190,17 +190,6 @@ def revoke_all(path: Path) -> None:
         stored.write(path)
 
 
-def limit_to(path: Path, later: str) -> None:
-    """Make a copy of the file grant no more than its `later` text does. Raises ValueError."""
-    stored, present = map(_KeyFile.model_validate_json, (path.read_bytes(), later))
-    revoked = stored.named.keys() - present.named.keys()
-    if revoked or present.home_only - stored.home_only:
-        for digest in revoked:
-            stored.remove(digest)
-        stored.home_only.update(present.home_only)
-        stored.write(path)
-
-
 def _owners_digest(settings: Settings) -> str | None:
     """The digest of the home's own key, which `muster sign-in` and `muster chat` use."""
     try:
@@ -273,8 +262,6 @@ class Keyring:
         with self._editing() as stored:
             key = self.named(name)
             (stored.home_only.discard if allowed else stored.home_only.add)(key.id)
-        if not allowed:
-            backup_wanted.ask(self._settings.home)
         return stored.with_permission(key)
 
     def check_new(self, name: str) -> str:
@@ -319,9 +306,7 @@ class Keyring:
     def revoke(self, name: str) -> Key:
         """Delete a named key. Raises UnknownKey, or InvalidRequest for one from the settings."""
         with self._editing() as stored:
-            key = stored.remove(self.revocable(name))
-        backup_wanted.ask(self._settings.home)
-        return key
+            return stored.remove(self.revocable(name))
 
     def revocable(self, name: str) -> str:
         """The digest of a named key. Raises the same errors as `revoke`."""

@@ -26,16 +26,9 @@ def update(settings: Settings, change: Callable[[list[str]], list[str]]) -> bool
         before = read(settings)
         if (after := change(before)) != before or not after:
             _write(_path(settings), after)
-    if set(before) - set(after):
+    if before and not after:  # no file is left whose time would show the change
         backup_wanted.ask(settings.home)
     return after != before
-
-
-def limit_to(path: Path, later: str) -> None:
-    """Remove the keys from a copy of the file that its `later` text lacks. Raises ValueError."""
-    stored, present = path.read_text(encoding="utf-8").splitlines(), later.splitlines()
-    if (kept := [key for key in stored if key in present]) != stored:
-        _write(path, kept)
 
 
 def _write(path: Path, keys: list[str]) -> None:

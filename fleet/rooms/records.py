@@ -9,7 +9,7 @@ from typing import Annotated, Literal
 from pydantic import Field, TypeAdapter
 
 from fleet.base.frozen import Frozen
-from fleet.home import active, backup_wanted
+from fleet.home import active
 from fleet.home.room_rights import FILE, RoomRights
 from fleet.home.settings import Settings
 from fleet.home.state.reading import read_json, read_or_warn
@@ -54,18 +54,6 @@ class Room(RoomRights):
         start, end = self.quiet_hours
         return start <= now < end if start <= end else not end <= now < start
 
-    def limited_to(self, later: Room | None) -> Room:
-        """This room with no more rights than its later state. One that was removed is muted."""
-        if later is None:
-            return self.model_copy(update={"muted": True})
-        rights = {
-            "muted": self.muted or later.muted,
-            "may_approve": self.may_approve and later.may_approve,
-            "camera": self.camera and later.camera,
-            "outside": self.outside and later.outside,
-        }
-        return self.model_copy(update=rights)
-
     def host(self, fleet: Sequence[Machine]) -> Machine | None:
         """The machine with its cards. None if that is gone, or is this host and not a member."""
         if self.machine is None:
@@ -99,22 +87,17 @@ def read(settings: Settings) -> dict[str, Room]:
 def editing(settings: Settings) -> Iterator[dict[str, Room]]:
     """Yield the rooms by name, and store the changes. They apply within a second. Blocking."""
     with exclusively(settings.home / "rooms.lock", what="the rooms", timeout=_LOCK_SECONDS):
-        before = read(settings)
-        rooms = dict(before)
-        yield rooms
+        yield (rooms := read(settings))
         text = _ROOMS.dump_json(list(rooms.values()), indent=2)
         _ROOMS.validate_json(text)  # `model_copy` checks nothing
         atomic_write(settings.home / FILE, text)
-    if any(room.limited_to(rooms.get(name)) != room for name, room in before.items()):
-        backup_wanted.ask(settings.home)
 
 
-def limit_to(path: Path, later: str) -> None:
-    """Make a copy of the file allow no more than its `later` text does. Raises ValueError."""
-    present = {room.name: room for room in _ROOMS.validate_json(later)}
-    stored = _ROOMS.validate_json(path.read_bytes())
-    if (limited := [room.limited_to(present.get(room.name)) for room in stored]) != stored:
-        atomic_write(path, _ROOMS.dump_json(limited, indent=2))
+def mute_all(path: Path) -> None:
+    """Mute the rooms in a copy of the file, and withdraw their rights. Raises ValueError."""
+    least = {"muted": True, "may_approve": False, "camera": False, "outside": False}
+    muted = [room.model_copy(update=least) for room in _ROOMS.validate_json(path.read_bytes())]
+    atomic_write(path, _ROOMS.dump_json(muted, indent=2))
 
 
 def leave_behind(home: Path, machine_id: str) -> None:

@@ -6,6 +6,7 @@ from typing import Any
 
 from clients.cluster.workload import Snapshot
 from clients.ssh.shell import Shell
+from fleet.home import backup_wanted
 from fleet.machines.cluster_label import LABEL
 from fleet.machines.operations.results import MachineResult, Status
 from fleet.machines.records import Machine
@@ -88,7 +89,8 @@ class Target:
 
         The playbook applies it from now on, also after a reinstallation.
         """
-        self.run.records.remember(self.machine.id, name, value, key)
+        if self.run.records.remember(self.machine.id, name, value, key):
+            backup_wanted.ask(self.run.settings.home)  # the variables say who may log in
         self.machine = self.run.records.machine(self.machine.id)
 
     def result(self, outcome: str, status: Status = "ok", **fields: Any) -> MachineResult:

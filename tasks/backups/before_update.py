@@ -1,13 +1,14 @@
 """The copy of the home and the databases that a rollback restores. Muster must be stopped.
 
 It is in the home, so it needs neither a backup repository nor the network. The fleet does not go
-back in time, so a rollback first carries facts, choices and the audit log over into the copy. It
-rewinds a database only if the older version could not open it. `runtime.rollback` converts the
-agent's beforehand.
+back in time, so a rollback first carries access, facts, choices and the audit log over into the
+copy. It rewinds a database only if the older version could not open it. `runtime.rollback` converts
+the agent's beforehand.
 """
 
 import filecmp
 import os
+import pkgutil
 import shutil
 from collections.abc import Collection
 from contextlib import suppress
@@ -22,24 +23,21 @@ from clients import sqlite
 from fleet.backups import contents
 from fleet.backups.repository import repository_of
 from fleet.home.audit_spool import DEFERRED, AuditSpool, Spooled
-from fleet.home.keys import revoke_all
 from fleet.home.settings import Settings
 from fleet.home.state.files import (
+    ACCESS,
     FILES,
-    NAMED_KEYS,
-    OWNER_KEYS,
     SNAPSHOTS,
     Kind,
     StoredFile,
     declaration_of,
 )
-from fleet.home.state.survey import is_damaged
+from fleet.home.state.survey import damaged_files, is_damaged
 from fleet.machines.registry import audit
-from fleet.rooms import records as rooms
 from standalone.base.atomic_files import sync_paths
 from standalone.base.errors import BackupFailed
 from standalone.updater.files import mirror, remove
-from tasks.backups import access, postgresql
+from tasks.backups import access, access_rows, postgresql
 from tasks.backups.databases import Database, after_restore, copy_path, databases_of, verify
 
 # In a copy whose own version carries changes over. It knows best what it can read.
@@ -81,7 +79,7 @@ def restore(settings: Settings, name: str, *, has_served: bool = True) -> None:
     _verify_dumps(settings, folder, kept)
     if has_served:
         _carry_over(settings, folder, kept)
-        _keep_sign_outs(settings, folder)
+        _carry_access_rows(settings, folder)
     _restore_files(settings, folder / "home")
     for database in databases_of(settings):
         copy = copy_path(folder, database.name, database.engine)
@@ -90,6 +88,7 @@ def restore(settings: Settings, name: str, *, has_served: bool = True) -> None:
             database.execute(statements)
             continue
         if database.engine == "postgresql":
+            statements += access_rows.pending(folder, database.name)
             postgresql.load(database.url, copy, statements, commit=True)
             continue
         for file in sqlite.files_of(real := database.files[-1].resolve()):
@@ -111,7 +110,7 @@ def prepare_rollback(settings: Settings, name: str) -> None:
             "and forget every change since the update.",
             remedy="Keep this version.",
         )
-    _keep_sign_outs(settings, folder)
+    _carry_access_rows(settings, folder)
 
 
 def carry_agents_files(settings: Settings, name: str) -> Path:
@@ -165,7 +164,7 @@ def _carry_over(settings: Settings, folder: Path, kept: list[Database]) -> None:
         declared = declaration_of(entry)
         if not (declared and declared.kind.is_kept) or is_damaged(settings.home, entry):
             continue
-        copy, former = saved / entry, folder / "superseded" / entry
+        copy, former = saved / entry, folder / access.SUPERSEDED / entry
         if entry in files and copy.is_file() and filecmp.cmp(present[entry], copy, shallow=False):
             continue
         if copy.exists() and not former.exists():
@@ -176,7 +175,7 @@ def _carry_over(settings: Settings, folder: Path, kept: list[Database]) -> None:
         elif declared.is_deletable and entry not in present:
             copy.unlink()
     _carry_companions(saved, present, _companions({each.name for each in kept}))
-    _withdraw_access(settings.home, saved)
+    _withdraw_access(settings.home, folder)
     # Into the copy, because a running Muster would empty the home's own spool.
     waiting = AuditSpool(settings.home / DEFERRED).read()
     AuditSpool(saved / DEFERRED).extend([*_audit_since(settings, folder), *waiting])
@@ -197,23 +196,28 @@ def _carry_companions(saved: Path, present: dict[Path, Path], companions: list[S
                 _copy(source, saved / entry)
 
 
-def _withdraw_access(home: Path, saved: Path) -> None:
-    """Revoke all keys, or mute all rooms, in the copy if the present file is damaged.
+def _withdraw_access(home: Path, folder: Path) -> None:
+    """Withdraw all access from the copy's files whose present versions are damaged.
 
-    A damaged file does not show what was revoked, so nothing may come back.
+    A damaged file does not show what was revoked, so nothing may come back. Only the keys that
+    Muster cannot do without go back.
     """
-    if is_damaged(home, NAMED_KEYS):
-        revoke_all(saved / NAMED_KEYS)
-    if is_damaged(home, OWNER_KEYS):
-        remove(saved / OWNER_KEYS)
-    if is_damaged(home, rooms.FILE):
-        access.limit(saved.parent, {"home" / rooms.FILE: "[]"})
+    for name in damaged_files(home):
+        declared, copy = declaration_of(name), folder / "home" / name
+        if not (declared in ACCESS and declared.is_deletable and copy.exists()):
+            continue
+        if not (former := folder / access.SUPERSEDED / name).exists():
+            _copy(copy, former)
+        if declared.withdraw and not is_damaged(folder / "home", name):
+            pkgutil.resolve_name(declared.withdraw)(copy)
+        else:
+            copy.unlink()
 
 
-def _keep_sign_outs(settings: Settings, folder: Path) -> None:
-    """End the sessions in the copy that the present database does not vouch for."""
-    present = access.sessions_in(settings.agent_dir / "agent.db")
-    access.limit_sessions(copy_path(folder, "agent", "sqlite"), present or set())
+def _carry_access_rows(settings: Settings, folder: Path) -> None:
+    """For a database that is rewound. If the present one is unreadable, all sessions end."""
+    access_rows.end_sessions(folder)
+    access_rows.take_from_home(folder, settings)
 
 
 def _audit_since(settings: Settings, folder: Path) -> list[Spooled]:

@@ -104,12 +104,15 @@ def after_restore(database: Database, now: datetime) -> list[str]:
 
 
 def void_approvals(backup: Path) -> None:
-    """Close the open approvals in a backup, since their calls may have run after it was made.
+    """Close the open approvals and sign-in links in a backup, since they may have been used.
 
-    Their arguments go too: they may hold a secret that only the agent could mask.
+    The approvals' arguments go too: they may hold a secret that only the agent could mask.
     """
     copy = copy_path(backup, "agent", "sqlite")
-    if copy.exists() and "approvals" in sqlite.tables(copy):
+    tables = sqlite.tables(copy) if copy.exists() else set()
+    if "sign_in_links" in tables:
+        sqlite.execute(copy, ["DELETE FROM sign_in_links"])
+    if "approvals" in tables:
         void = (
             "UPDATE approvals SET state = 'void', arguments = '{}', result = 'Muster has gone "
             "back to an earlier state, so it may have run. Look before you ask again.' "

@@ -15,6 +15,7 @@ from standalone.base.redaction import Redactor
 
 _SECONDS = 3600
 _PSQL = ("psql", "--no-psqlrc", "--quiet", "--set=ON_ERROR_STOP=1")
+_ESCAPES = dict[str, str](zip("bfnrtv", "\b\f\n\r\t\v", strict=True))
 _OTHER_SESSIONS = (
     "SELECT count(*) FROM pg_stat_activity WHERE datname = current_database() "
     "AND pid <> pg_backend_pid() AND usesysid IS NOT NULL"
@@ -60,6 +61,32 @@ def dumped_values(copy: Path, table: str) -> set[str]:
     script = _run("pg_restore", "--data-only", f"--table={table}", "--file=-", str(copy))
     rows = re.search(r"(?ms) FROM stdin;\n(.*?)^\\\.$", script)
     return set(rows[1].splitlines() if rows else ())
+
+
+def rows(url: URL, table: str, columns: Sequence[str]) -> list[tuple[str | None, ...]]:
+    """Some columns of a table, as text."""
+    copy = f"COPY {table} ({', '.join(columns)}) TO STDOUT"
+    return _parsed(_run(*_PSQL, *_commands([copy]), url=url))
+
+
+def dumped_rows(copy: Path, table: str, columns: Sequence[str]) -> list[tuple[str | None, ...]]:
+    """Like `rows`, for a dump."""
+    script = _run("pg_restore", "--data-only", f"--table={table}", "--file=-", str(copy))
+    found = re.search(r"(?ms)^COPY \S+ \((.*?)\) FROM stdin;\n(.*?)^\\\.$", script)
+    names = found[1].replace('"', "").split(", ") if found else []
+    if not found or not set(columns) <= set(names):
+        raise BackupFailed(f"The dump {copy.name} lacks columns of the table {table}.")
+    return [tuple(row[names.index(each)] for each in columns) for row in _parsed(found[2])]
+
+
+def _parsed(copied: str) -> list[tuple[str | None, ...]]:
+    """The rows in COPY's text format. Pure."""
+
+    def value(field: str) -> str | None:
+        unescaped = re.sub(r"\\(.)", lambda found: _ESCAPES.get(found[1], found[1]), field)
+        return None if field == r"\N" else unescaped
+
+    return [tuple(map(value, line.split("\t"))) for line in copied.split("\n") if line]
 
 
 def other_sessions(url: URL) -> int:

@@ -10,8 +10,8 @@ import os
 import shutil
 import subprocess
 import uuid
-from collections.abc import Callable
-from contextlib import AbstractContextManager, ExitStack, suppress
+from collections.abc import Callable, Iterator
+from contextlib import AbstractContextManager, ExitStack, contextmanager, suppress
 from datetime import UTC, datetime
 from pathlib import Path
 
@@ -28,7 +28,7 @@ from fleet.home.privileges import as_root
 from fleet.home.settings import Settings
 from standalone.base.atomic_files import atomic_write
 from standalone.base.errors import BackupFailed
-from tasks.backups import access, convert, postgresql, work
+from tasks.backups import access, access_rows, convert, postgresql, work
 from tasks.backups.databases import Database, after_restore, copy_path, databases_of, void_approvals
 from tasks.backups.fetch import InFolder, InRepository
 from tasks.backups.local import retire_kit
@@ -81,17 +81,22 @@ def restore(
     with work.urgently(settings), work.scratch(settings, name) as folder, ExitStack() as held:
         if can_resume(settings):
             contents.refuse_unfinished_restore(settings)
-        manifest = _unpack(source, folder, step)
+        with _reading_into(folder):
+            manifest = source.unpack(folder, step)
         check_fit(settings, manifest)
         if check:
             check(folder)
-        newest, is_latest = _newest_access(source), isinstance(source, InFolder)
+        if isinstance(source, InRepository):
+            with _reading_into(folder):
+                access.take_from_later_backups(folder, backup, [source.restic])
         _stop_writers(settings, held, stopped, step)
         with step("prepare the new state"):
+            # What a move or a standby brings is the latest state, whatever an earlier attempt left.
+            is_latest = isinstance(source, InFolder)
+            if not is_latest and access.is_later_state(settings, backup, manifest, folder / "home"):
+                access.take_from_home(folder, settings)
             _prepare_databases(settings, manifest, folder)
             void_approvals(folder)
-            # What a move or a standby brings is the latest state, whatever an earlier attempt left.
-            _keep_withdrawals(settings, backup, manifest, folder, newest, is_latest=is_latest)
             if source.repository:
                 _continue_backups(settings, source.repository, backup, folder)
             term = active.next_term(settings, after=manifest.term or 0)
@@ -138,43 +143,17 @@ def resume(settings: Settings, wanted: str | None, stopped: Stopped, step: work.
         return _carry_out(settings, step)
 
 
-def _unpack(source: Source, folder: Path, step: work.Steps) -> Manifest:
-    """On a control node root reads the backup, which may belong to any user."""
+@contextmanager
+def _reading_into(folder: Path) -> Iterator[None]:
+    """On a control node root reads the backups, which may belong to any user."""
     user, group = os.geteuid(), os.getegid()
     with as_root():
         try:
-            return source.unpack(folder, step)
+            yield
         finally:
             if os.geteuid() != user:
                 for path in (folder, *folder.rglob("*")):
                     os.lchown(path, user, group)
-
-
-def _newest_access(source: Source) -> dict[Path, str] | None:
-    if not isinstance(source, InRepository):
-        return None
-    with as_root():
-        return access.newest_access(source.restic, source.backup)
-
-
-def _keep_withdrawals(
-    settings: Settings,
-    backup: Snapshot,
-    manifest: Manifest,
-    folder: Path,
-    newest: dict[Path, str] | None,
-    *,
-    is_latest: bool,
-) -> None:
-    """Keep the revocations, mutes and sign-outs that came after the backup."""
-    sessions = None
-    access.limit(folder, newest or {})
-    if not is_latest and access.is_later_state(settings, backup, manifest, folder / "home"):
-        access.limit(folder, access.present_access(settings))
-        sessions = access.sessions_in(settings.agent_dir / "agent.db")
-    if sessions is None and newest is not None:  # any of them may have signed out since
-        sessions = set[str]()
-    access.limit_sessions(copy_path(folder, "agent", "sqlite"), sessions)
 
 
 def _stop_writers(settings: Settings, held: ExitStack, stopped: Stopped, step: work.Steps) -> None:
@@ -203,7 +182,9 @@ def _saved(settings: Settings, manifest: Manifest) -> list[Database]:
 def _load(database: Database, manifest: Manifest, folder: Path, *, commit: bool) -> None:
     engine = manifest.databases[database.name]
     load = convert.load if engine == "sqlite" else postgresql.load
-    statements = after_restore(database, datetime.now(UTC))
+    statements = access_rows.pending(folder, database.name) + after_restore(
+        database, datetime.now(UTC)
+    )
     load(database.url, copy_path(folder, database.name, engine), statements, commit=commit)
 
 

@@ -5,6 +5,7 @@ import re
 from pathlib import Path
 
 from fleet.home.configuration import editable_store
+from fleet.home.configuration.files import parse
 from fleet.home.settings import EDITABLE, validated
 
 _SMALLEST_PAGE = 512
@@ -25,6 +26,10 @@ def settings(path: Path) -> None:
             if name in EDITABLE
         }
     )
+
+
+def settings_file(path: Path) -> None:
+    parse(path.read_bytes(), path.name)
 
 
 def public_keys(path: Path) -> int:

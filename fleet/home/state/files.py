@@ -1,13 +1,14 @@
 """Every file in Muster's home, declared once.
 
-Backups, rollbacks, `doctor`, `backup check` and docs/reference/stored-files.md follow from this.
+Backups, restores, rollbacks, `doctor`, `backup check` and docs/reference/stored-files.md follow
+from this. `tables.py` declares the tables of the databases.
 """
 
 from dataclasses import dataclass
 from enum import StrEnum
 from fnmatch import fnmatchcase
 from pathlib import Path, PurePath
-from typing import Literal
+from typing import Any, Literal
 
 from fleet.home.state.formats import (
     ANY,
@@ -41,11 +42,16 @@ Remedy = Literal[
     "stick",
     "reboot",
 ]
-NAMED_KEYS, OWNER_KEYS = Path("agent/keys.json"), Path("owner_keys.pub")
 SNAPSHOTS = Path("agent/snapshots")
 
 
 class Kind(StrEnum):
+    """A file's class. It is ACCESS if it lets anybody in, or names where data may be sent.
+
+    The newest version of such a file wins in a restore too.
+    """
+
+    ACCESS = "access"
     FACT = "fact"
     CHOICE = "choice"
     JOURNAL = "journal"
@@ -62,7 +68,7 @@ class Kind(StrEnum):
     @property
     def is_kept(self) -> bool:
         """Whether a rollback keeps its changes since the update."""
-        return self in {Kind.FACT, Kind.CHOICE}
+        return self in {Kind.ACCESS, Kind.FACT, Kind.CHOICE}
 
 
 @dataclass(frozen=True)
@@ -73,6 +79,9 @@ class StoredFile:
     `may_be_empty`: the owner or a release may have left it empty, so that only causes a warning.
     `database`: a rollback keeps the file if it keeps that database.
     `remedy` names a message `stored-remedy-…`.
+    `goes_when_empty`: Muster deletes it with its last entry, so a restore takes that for a version.
+    `withdraw`, as `module:function`, removes all access from an older copy, when a rollback finds
+    the present file damaged. Without it, that copy is deleted.
     """
 
     paths: str
@@ -83,6 +92,8 @@ class StoredFile:
     may_be_empty: bool = False
     remedy: Remedy = "restore"
     database: Literal["registry", "prefect", "agent"] | None = None
+    goes_when_empty: bool = False
+    withdraw: str | None = None
 
     @property
     def patterns(self) -> list[str]:
@@ -99,6 +110,11 @@ def _choice(paths: str, form: Format, holds: str, *, may_be_empty: bool = False)
         may_be_empty=may_be_empty,
         remedy="choose",
     )
+
+
+def _access(paths: str, form: Format, holds: str, **more: Any) -> StoredFile:
+    """The owner's choice of who gets in, or of where data may go."""
+    return StoredFile(paths, Kind.ACCESS, form, holds, is_deletable=True, remedy="choose", **more)
 
 
 def _database(path: str, holds: str) -> StoredFile:
@@ -132,18 +148,25 @@ FILES = (
     ),
     StoredFile(
         "keys/agent_chat_key keys/agent_operator_key",
-        Kind.FACT,
+        Kind.ACCESS,
         API_KEY,
         "the home's own API keys",
         remedy="delete",
     ),
-    StoredFile("keys/prefect_password", Kind.FACT, API_KEY, "Prefect's password", remedy="delete"),
+    StoredFile(
+        "keys/prefect_password", Kind.ACCESS, API_KEY, "Prefect's password", remedy="delete"
+    ),
     StoredFile("keys/cluster_experts", Kind.FACT, API_KEY, "the key of the cluster's models"),
     StoredFile(
         "keys/backup_key", Kind.FACT, text("hex", "[0-9a-fA-F]{64}"), "seals cluster snapshots"
     ),
     StoredFile("keys/frozen_mirror.asc", Kind.FACT, PEM, "signs the frozen mirror"),
-    StoredFile("cluster/ca.crt cluster/ca.key", Kind.FACT, PEM, "the cluster's CA"),
+    StoredFile(
+        "cluster/ca.crt cluster/ca.key",
+        Kind.ACCESS,
+        PEM,
+        "the cluster's CA, with the revoked members",
+    ),
     StoredFile("cluster/*.gossip", Kind.FACT, text("Base64", r"[\w+/]{43}="), "gossip keys"),
     StoredFile("cluster/*.token", Kind.FACT, UUID, "management tokens"),
     StoredFile("cluster/*/node.token", Kind.FACT, UUID, "a member's token"),
@@ -307,8 +330,47 @@ FILES = (
     StoredFile("owed-handlers/*.[0-9]*", Kind.CACHE, ANY, "such a file while it is written"),
     StoredFile("agent/audit-outbox.jsonl", Kind.FACT, TEXT, "audit reports that wait"),
     StoredFile("agent/audit-outbox.used", Kind.HISTORY, MARKER, "an empty outbox means damage"),
-    _choice(
-        "settings.json", read_by("JSON object", "fleet.home.state.checks:settings"), "settings"
+    _access(
+        "settings.json",
+        read_by("JSON object", "fleet.home.state.checks:settings"),
+        "settings, with the addresses for notifications and backups",
+        withdraw="fleet.home.editable.addresses:remove_all",
+    ),
+    _access(
+        "owner_keys.pub",
+        read_by("OpenSSH", "fleet.home.state.checks:public_keys"),
+        "your SSH keys",
+        may_be_empty=True,
+        goes_when_empty=True,
+    ),
+    _access(
+        "agent/keys.json",
+        model("fleet.home.keys:_KeyFile"),
+        "named keys and their roles",
+        withdraw="fleet.home.keys:revoke_all",
+    ),
+    _access("agent/servers.json", OBJECTS, "connected model servers"),
+    _access(
+        "agent/connections.json",
+        model("fleet.home.connections:Connection", list),
+        "connected calendars, Home Assistant and people's phones",
+    ),
+    _access(
+        "rooms.json",
+        model("fleet.rooms.records:Room", list),
+        "the rooms with a voice",
+        withdraw="fleet.rooms.records:mute_all",
+    ),
+    _access(
+        "cluster/signing-keys",
+        text("fingerprints", r"([0-9A-F]{40}([0-9A-F]{24})?\s*)+"),
+        "the signing keys of HashiCorp that you approved",
+    ),
+    _access(
+        "standby.json",
+        model("fleet.cluster.standby:Choice"),
+        "the standby control node, which gets a copy of the home",
+        goes_when_empty=True,
     ),
     _choice(
         "secrets.y*ml secrets.y*ml.txt",
@@ -322,30 +384,10 @@ FILES = (
         "your own models",
         may_be_empty=True,
     ),
-    _choice(
-        "owner_keys.pub",
-        read_by("OpenSSH", "fleet.home.state.checks:public_keys"),
-        "your SSH keys",
-        may_be_empty=True,
-    ),
-    _choice("agent/keys.json", model("fleet.home.keys:_KeyFile"), "named keys and their roles"),
-    _choice("agent/servers.json", OBJECTS, "connected model servers"),
-    _choice(
-        "agent/connections.json",
-        model("fleet.home.connections:Connection", list),
-        "connected calendars and Home Assistant",
-    ),
     _choice("agent/examples.json", OBJECT, "sentences learnt from your choices"),
-    _choice("rooms.json", model("fleet.rooms.records:Room", list), "the rooms with a voice"),
     _choice("assets/pins.json", OBJECTS, "accepted unsigned installer packages"),
     _choice("expert-model vision-model", LINE, "this host's chosen models"),
     _choice("cluster/model-pool", text("text", "yes|no"), "whether machines may pool a model"),
-    _choice(
-        "cluster/signing-keys",
-        text("fingerprints", r"([0-9A-F]{40}([0-9A-F]{24})?\s*)+"),
-        "the signing keys of HashiCorp that you approved",
-    ),
-    _choice("standby.json", model("fleet.cluster.standby:Choice"), "the standby control node"),
     _choice("cluster/servers", text("number", "[0-9]+"), "how many servers you want"),
     _choice(
         "cluster/model-choices.json",
@@ -500,10 +542,20 @@ FILES = (
     StoredFile("lost+found", Kind.WORK, ANY, "the file system's own, if the home is a whole disk"),
     StoredFile("locks *.lock", Kind.WORK, MARKER, "locks"),
     StoredFile("backup-work", Kind.WORK, ANY, "a backup or restore in progress"),
-    StoredFile("backup-wanted", Kind.WORK, ANY, "its time is that of the last revocation or mute"),
+    StoredFile("backup-wanted", Kind.WORK, ANY, "its time is that of the last wish for a backup"),
     StoredFile("console.json", Kind.WORK, ANY, "when the control node's screen may give a link"),
     StoredFile("before-update", Kind.WORK, ANY, "what a rollback restores"),
     StoredFile("before-restore-*", Kind.WORK, ANY, "what a restore replaced"),
+)
+ACCESS = tuple(each for each in FILES if each.kind is Kind.ACCESS)
+# The rest of the site folder goes back in a restore. A rollback leaves all of it alone.
+SITE_ACCESS = (
+    _access(
+        "muster.toml",
+        read_by("TOML", "fleet.home.state.checks:settings_file"),
+        "settings, with keys and servers",
+    ),
+    _access("policy.y*ml policy.y*ml.txt", yaml_of(dict | None), "what the agent may do"),
 )
 _PATTERNS = [(pattern.split("/"), each) for each in FILES for pattern in each.patterns]
 

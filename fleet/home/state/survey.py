@@ -4,21 +4,30 @@ import os
 from pathlib import Path
 
 from fleet.base.written import read_written
-from fleet.home.state.files import FILES, Kind, declaration_of
+from fleet.home.state.files import FILES, Kind, StoredFile, declaration_of
 from fleet.home.state.formats import YAML_END, YAML_START
 from standalone.base.errors import MusterError
 
 
 def is_damaged(home: Path, name: Path) -> bool:
     """Whether the file exists, and cannot be read as its declared type."""
-    declared = declaration_of(name)
+    declared, path = declaration_of(name), home / name
+    return declared is not None and _cannot_read(declared, path)
+
+
+def is_intact(declared: StoredFile, path: Path) -> bool:
+    """Whether the file exists, and can be read as this type."""
+    return path.is_file() and not _cannot_read(declared, path)
+
+
+def _cannot_read(declared: StoredFile, path: Path) -> bool:
     try:
-        if declared and declared.format.check:
-            declared.format.check(home / name)
+        if declared.format.check:
+            declared.format.check(path)
     except FileNotFoundError:
         return False
     except OSError, ValueError, MusterError:
-        return os.path.exists(home / name)
+        return os.path.exists(path)
     return False
 
 

@@ -5,12 +5,13 @@ commit without the former control node.
 """
 
 import asyncio
+import re
 import shutil
 from contextlib import suppress
 from datetime import UTC, datetime
 from pathlib import Path
 
-from clients.restic import Snapshot
+from clients.restic import Restic, Snapshot
 from clients.ssh import fencing
 from fleet.backups import contents, status
 from fleet.backups import recovery as recovery_record
@@ -18,6 +19,7 @@ from fleet.backups.contents import Manifest
 from fleet.backups.repository import KIT, Repository
 from fleet.cluster import standby
 from fleet.home import active, control_node, privileges
+from fleet.home.configuration.files import parse
 from fleet.home.settings import Settings, load_settings
 from fleet.machines.own_computer import own_machine
 from fleet.rooms import records as rooms
@@ -33,6 +35,8 @@ from tasks.machines import ssh
 
 _PLACE = Place()
 _CONNECT_SECONDS = 5
+# No key has this digest. An empty `agent_keys` would let `agent_open_on_loopback` apply.
+_NO_KEY = "0" * 64
 _UNIT = Path("/etc/systemd/system/muster-standby.service")
 _UNIT_TEXT = """\
 [Unit]
@@ -92,9 +96,8 @@ def unpack(folder: Path) -> str:
 def adapt(folder: Path, order: Order, record: standby.Takeover) -> None:
     """Change the control node's backup into that of its successor."""
     home, file = folder / "home", folder / contents.MANIFEST
-    (home / standby.CHOICE).unlink(missing_ok=True)
+    _succeed(home, order)
     atomic_write(home / standby.TAKEOVER, record.model_dump_json())
-    rooms.leave_behind(home, order.control_id or order.control)
     manifest = Manifest.model_validate_json(file.read_bytes())
     has_agent = copy_path(folder, "agent", "sqlite").exists()
     changes = {
@@ -107,30 +110,48 @@ def adapt(folder: Path, order: Order, record: standby.Takeover) -> None:
     file.write_text(manifest.model_copy(update=changes).model_dump_json())
 
 
-def keep_withdrawals(folder: Path) -> None:
-    """Before a manual takeover, apply the revocations from backups that are newer than the copy.
+def _succeed(home: Path, order: Order) -> None:
+    (home / standby.CHOICE).unlink(missing_ok=True)
+    rooms.leave_behind(home, order.control_id or order.control)
 
-    The owner can make a standby take over even if it was offline and missed those revocations.
+
+def keep_withdrawals(folder: Path) -> None:
+    """Before a manual takeover, take the access from backups that are newer than the copy.
+
+    The owner can make a standby take over even if it was offline and missed revocations.
     """
-    home = folder / "home"
+    home, order = folder / "home", _PLACE.asked.exists() and _PLACE.order()
     record, kit = (
         standby.Takeover.from_file(home / standby.TAKEOVER),
         Repository.from_file(home / KIT),
     )
-    if not (record and record.is_by_hand and kit):
+    if not (order and record and kit):
         return
     settings = load_settings(strict=False).model_copy(update={"connect_timeout": _CONNECT_SECONDS})
     home_id = status.read(home).home_id
     copy = Snapshot(id="standby", time=record.recent_at, host=record.former, home_id=home_id)
-    granted = access.configured_keys(folder)
+    granted, repositories = _configured_keys(folder), list[Restic]()
     for repository in (kit, kit.swapped()) if kit.second else (kit,):
         with suppress(MusterError):  # it may have died with the control node
-            access.limit_by_later_backups(locate(settings, repository), folder, copy)
+            (restic := locate(settings, repository)).snapshots()
+            repositories.append(restic)
+    with suppress(MusterError):
+        access.take_from_later_backups(folder, copy, repositories)
+    _succeed(home, order)
     # A control node's restore leaves the settings as they are.
-    if revoked := granted - access.configured_keys(folder):
+    if revoked := "|".join(granted - _configured_keys(folder)):
         with privileges.as_root():
             for file in (control_node.SETTINGS, control_node.OWNER_SETTINGS):
-                file.write_text(access.without_keys(file.read_text(), revoked))
+                file.write_text(re.sub(revoked, _NO_KEY, file.read_text(), flags=re.IGNORECASE))
+
+
+def _configured_keys(backup: Path) -> set[str]:
+    """The digests of the keys that an unpacked backup's settings grant."""
+    with suppress(OSError, ValueError, SetupFailed):
+        found = parse((backup / "site/muster.toml").read_bytes(), "muster.toml")
+        granted = f"{found.get('agent_keys')} {found.get('api_keys')}"
+        return set(re.findall("[0-9a-f]{64}", granted.lower()))
+    return set()
 
 
 def note_loaded() -> None:

@@ -1,11 +1,12 @@
-"""A revocation or a mute starts a backup, through a real Prefect server."""
+"""A change of access starts a backup, through a real Prefect server."""
 
 from contextlib import closing
-from datetime import UTC, datetime, timedelta
+from datetime import UTC, datetime
 from functools import partial
 
 from clients.prefect.client import Prefect
 from fleet.backups import status
+from fleet.home.connections import Connection, store_connection
 from fleet.home.keys import Keyring, KeyRole
 from fleet.rooms import records as rooms
 from monitor.missed_backup import MissedBackup
@@ -24,17 +25,22 @@ def test_a_revocation_and_a_mute_are_saved_at_once(prefect, make_registry, tmp_p
         with rooms.editing(settings) as stored:
             stored["hall"] = rooms.Room(name="hall", muted=muted)
 
+    def has_time_passed() -> bool:
+        config.touch()
+        return config.stat().st_mtime > status.read(settings.home).saved_at.timestamp()
+
     settings, config = settings_below(tmp_path), tmp_path / "repository" / "config"
     registry = make_registry(settings.registry_url)
     deployment = prefect.api("GET", "/deployments/name/backup-home/backup-home")
     pause = partial(prefect.api, "PATCH", f"/deployments/{deployment['id']}")
     request.addfinalizer(lambda: pause({"paused": deployment["paused"]}))
     pause({"paused": False})
-    status.update(settings.home, saved_at=datetime.now(UTC) - timedelta(seconds=1))
     config.parent.mkdir()
     config.touch()
     Keyring(settings).create("lost", KeyRole.OPERATOR, by="owner")
     set_room(muted=False)
+    status.update(settings.home, saved_at=datetime.now(UTC))
+    wait_for("the files' clock to pass the backup", has_time_passed, 5)
 
     with closing(Prefect(prefect.settings)) as client:
         started()
@@ -53,6 +59,6 @@ def test_a_revocation_and_a_mute_are_saved_at_once(prefect, make_registry, tmp_p
         config.touch()
         watch.save_withdrawal()
         assert 1 == started()
-        set_room(muted=False)
+        store_connection(settings, Connection(kind="calendar", name="Work", url="http://localhost"))
         watch.save_withdrawal()
-        assert 0 == started()
+        assert 1 == started()

@@ -244,7 +244,7 @@ def test_the_preview_promises_only_what_is_kept(tmp_path, monkeypatch, outcome, 
     assert ("registry" in kept) == (
         f"{home}/agent/set-aside" in shown[0] and "letters: 2" in shown[0]
     )
-    for words in ("Muster keeps", "agent/keys.json is damaged, so Muster forgets all keys"):
+    for words in ("Muster keeps", "agent/keys.json is damaged, so Muster withdraws all"):
         assert (outcome == "updated") == (words in shown[0])
 
 

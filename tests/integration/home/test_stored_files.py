@@ -68,7 +68,7 @@ from fleet.home.keys import Keyring, KeyRole
 from fleet.home.local_keys import ensure_local_keys, ensure_prefect_password
 from fleet.home.pki import authority, browser_ca, encryption, public
 from fleet.home.settings import Settings
-from fleet.home.state.files import FILES, declaration_of
+from fleet.home.state.files import ACCESS, FILES, declaration_of
 from fleet.home.state.formats import YAML_END, YAML_START
 from fleet.home.state.reading import warn_once
 from fleet.home.state.survey import damaged_files, empty_files, is_damaged, undeclared_files
@@ -217,6 +217,15 @@ REBUILD: dict[str, Reader] = {
     "version": lambda s: LastVersion(s.home).note(),
 }
 # Only their presence counts.
+
+
+def _wants_backup(settings: Settings) -> bool:
+    for each in ACCESS:  # their times count too
+        for path in (found for pattern in each.patterns for found in settings.home.glob(pattern)):
+            os.utime(path, (0, 0))
+    return bool((asked := backup_wanted.since(settings.home)) and asked.timestamp())
+
+
 MARKERS: dict[str, Reader] = {
     "cluster/formed": credentials.is_formed,
     f"cluster/{MEMBER.id}/given-up": lambda s: credentials.is_given_up(s, MEMBER),
@@ -226,7 +235,7 @@ MARKERS: dict[str, Reader] = {
     f"watchers/{MEMBER.id}.chosen": lambda s: MEMBER.id in watcher.recorded(s),
     f"former-standbys/{MEMBER.id}": lambda s: MEMBER.id in standby.former(s),
     "jobs/names/web": lambda s: "web" in job_names.deployed(s.home),
-    "backup-wanted": lambda s: backup_wanted.since(s.home) is not None,
+    "backup-wanted": _wants_backup,
     "hub-downloads": lambda s: not download_policy._has_old_rule(s.home),
 }
 MAY_BE_EMPTY = ("secrets.yaml", "models.yaml", "owner_keys.pub", "cluster/nomad.pending")

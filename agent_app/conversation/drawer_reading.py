@@ -214,8 +214,7 @@ async def _reminder(sentence: Sentence, wish: Wish) -> Candidate | None:
 def _choice(sentence: Sentence, wish: Wish, hit: Hit, day: date, now: datetime) -> Choice:
     written = format_date(day, "long", sentence.language)
     text = sentence.turn.translate("drawer-reminder", name=hit.letter.name, day=written)
-    when = f"{wish.moment(day, now):%F %H:%M}"
-    arguments = {"when": when, "text": text, "confirmed": [text]}
+    arguments = {"when": wish.when(day, now), "text": text, "confirmed": [text]}
     return Choice(text, sentence.call("set_reminder", "set_reminder", **arguments))
 
 

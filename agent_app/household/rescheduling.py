@@ -7,9 +7,7 @@ word is a verb of change, a time, a word of exactly one reminder, or one that ch
 import calendar
 import re
 from collections.abc import Iterator
-from contextlib import suppress
 from dataclasses import dataclass, replace
-from datetime import datetime
 from itertools import pairwise
 
 from agent_app.household.asides import Parted, partings
@@ -22,10 +20,8 @@ from agent_app.intents.results import Match, edited
 from agent_app.reminders.names import rings_at
 from agent_app.reminders.reminder import Reminder
 from fleet.base.messages import fold, translate
-from fleet.base.times.clocks import Hours
-from fleet.base.times.placing import read_time
+from fleet.base.times.placing import likely_moment
 from fleet.base.times.reading import read
-from standalone.base.errors import InvalidRequest
 
 _LONGEST = 30
 _ACTS = (
@@ -192,14 +188,11 @@ class _Change:
         said, is_asked = read(when), self.is_once or "exchanging" in self.acts
         if not (is_asked and series.rule and said and said.names_a_day and said.has_clock):
             return None
-        with suppress(InvalidRequest):
-            at = read_time(when, now, hours=Hours.MORNING if series.is_alarm else Hours.DAYTIME)
-            if isinstance(at, datetime) and len(rings_at(series, f"{at:%F}", now)) == 1:
-                which = f"#{series.id} {at:%F}"
-                return call_of(
-                    "change_reminder", self.sentence.language, which=which, when=at.isoformat()
-                )
-        return None
+        at = likely_moment(when, now)
+        if at is None or len(rings_at(series, f"{at:%F}", now)) != 1:
+            return None
+        which = f"#{series.id} {at:%F}"
+        return call_of("change_reminder", self.sentence.language, which=which, when=when)
 
     def _widened(self, series: Reminder) -> Match | None:
         """As in "and on Saturdays too"."""

@@ -1,14 +1,12 @@
 """The day's plan: every ring in a period. Pure."""
 
 from collections.abc import Sequence
-from contextlib import suppress
 from datetime import datetime, timedelta
 from typing import NamedTuple
 
 from agent_app.reminders.reminder import Reminder
 from fleet.base.times.periods import Period, read_period
-from fleet.base.times.placing import read_time
-from standalone.base.errors import InvalidRequest
+from fleet.base.times.placing import likely_moment
 
 
 class Occurrence(NamedTuple):
@@ -22,10 +20,8 @@ def period_in(words: str, now: datetime) -> Period | None:
     """The period that words name, by default today. A time of day stands for the hour from then."""
     if period := read_period(words or "today", now):
         return period
-    with suppress(InvalidRequest):
-        if isinstance(start := read_time(words, now), datetime):
-            return Period(start, start + timedelta(hours=1))
-    return None
+    start = likely_moment(words, now)
+    return start and Period(start, start + timedelta(hours=1))
 
 
 def occurrences(known: Sequence[Reminder], period: Period, now: datetime) -> list[Occurrence]:

@@ -8,7 +8,9 @@ from datetime import UTC, datetime, timedelta
 
 from agent_app.reminders.reminder import Reminder, Ring, as_local, placed
 from fleet.base.messages import localized
-from fleet.base.times.placing import Hours, TimeMissing, read_time
+from fleet.base.times.clocks import Hours
+from fleet.base.times.doubts import TimeMissing
+from fleet.base.times.placing import read_time
 from fleet.base.times.reading import read, read_length
 from fleet.base.times.rules import Rule
 from standalone.base.errors import InvalidRequest

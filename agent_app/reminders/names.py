@@ -5,7 +5,6 @@ A name fits by whole words. They may be inflected, but are never a part of anoth
 
 import re
 from collections.abc import Iterator, Sequence
-from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from functools import cache
@@ -15,9 +14,8 @@ from agent_app.intents.normalize import phrase
 from agent_app.reminders.reminder import SOON, Reminder
 from fleet.base.messages import fold, word_list
 from fleet.base.times.periods import fits, read_period
-from fleet.base.times.placing import read_time
+from fleet.base.times.placing import likely_moment
 from fleet.base.times.reading import read
-from standalone.base.errors import InvalidRequest
 
 _NUMBER = re.compile(r"#(\d{1,15})\b")
 _BETWEEN_WORDS = re.compile(r"[\s,;!?\"“”„]+|(?<!\d)-|-(?!\d)|['’]s\b")
@@ -228,8 +226,7 @@ def rings_at(reminder: Reminder, time: str, now: datetime) -> tuple[datetime, ..
     if said is None or said.length is not None:
         return ()
     near = reminder.rings_between(now, now + _WEEK)
-    with suppress(InvalidRequest):  # a date may be further away
-        if isinstance(far := read_time(time, now), datetime):
-            near += reminder.rings_between(far - timedelta(days=1), far + timedelta(days=1))
+    if far := likely_moment(time, now):  # a date may be further away
+        near += reminder.rings_between(far - timedelta(days=1), far + timedelta(days=1))
     fitting = (ring for ring in sorted({reminder.due_at, *near}) if fits(time, ring, now))
     return (first,) if (first := next(fitting, None)) else ()

@@ -10,6 +10,7 @@ from agent_app.reminders.names import asks_for_all, has_words, is_listed, listed
 from agent_app.reminders.reminder import Reminder
 from fleet.base.frozen import Frozen
 from fleet.base.messages import fold, word_list
+from fleet.base.times.doubts import ANSWER, read_answer
 from fleet.base.times.reading import read, read_length
 
 
@@ -43,24 +44,43 @@ class Question(Frozen):
             return {"which": f"{before} {choice}".strip()} if choice else {}
         if self.asks == "duration":
             said = as_length(said)
-        if not (read(said) or read_length(said)):
-            return {}
-        # An answer adds to a time that lacked a part, and replaces any other.
-        earlier, whole = read(before), f"{before} {said}"
-        is_addition = self.asks == "when" and earlier and not earlier.is_complete and read(whole)
-        return {self.asks: whole if is_addition else said}
+        if self.asks == "when" and not self.may_agree and (when := _continued(before, said)):
+            return {"when": when}
+        return {self.asks: said} if read(said) or read_length(said) else {}
 
     def _choice_in(self, said: str) -> str:
         """The words that narrow the choice: a name, a time or a place in the list."""
         name = name_in(said)
-        places = dict(fold(item).split("=") for item in word_list("reminder-places"))
-        if 0 < (place := int(places.get(" ".join(name), 0))) <= len(self.choices):
+        if 0 < (place := _place_in(said)) <= len(self.choices):
             return f"#{self.choices[place - 1].id}"
         if not name or read(said):
             return said if name else ""
         telling = " ".join(word for word in said.split() if not is_listed(word, "vague"))
         is_name = any(has_words(each.text, name, each.language) for each in self.choices)
         return telling if is_name or read(telling) or read(" ".join(name)) else ""
+
+
+def _continued(before: str, said: str) -> str:
+    """A time with the answer that supplies a missing part or settles a doubt.
+
+    Empty if the answer does neither, such as a whole new time.
+    """
+    if (earlier := read(before.partition(ANSWER)[0])) is None:
+        return ""
+    answer, whole = read_answer(said), f"{before} {said}"
+    if not earlier.is_complete and ANSWER not in before and read(whole) != earlier:
+        return whole if answer and read(whole) else ""
+    if place := _place_in(said):
+        return f"{before}{ANSWER}#{place}"
+    if answer is None or answer.is_length or answer.repeats:
+        return ""
+    return "" if answer.has_day and answer.has_clock else f"{before}{ANSWER}{said}"
+
+
+def _place_in(said: str) -> int:
+    """2 for "the second one"; 0 for words that name no place in a list."""
+    places = dict(fold(item).split("=") for item in word_list("reminder-places"))
+    return int(places.get(" ".join(name_in(said)), 0))
 
 
 def as_length(said: str) -> str:

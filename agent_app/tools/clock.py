@@ -10,6 +10,7 @@ from agent_app.approvals.tool import Arguments, Tool, takes, tool
 from agent_app.records import Caller, ToolResult
 from fleet.base.messages import join_and, translate
 from fleet.base.times import placing
+from fleet.base.times.doubts import TimeMissing
 from fleet.base.times.reading import read
 from fleet.base.times.zones import city_of, zones_named
 from fleet.home.settings import Settings
@@ -30,7 +31,7 @@ def tell_time(arguments: Arguments, now: datetime, language: str) -> ToolResult:
         return _unfit(translate("times-unknown-place", language, place=place))
     try:
         moment = _moment(at, now) if at else now
-    except ValueError, OverflowError, StopIteration, placing.TimeMissing:
+    except ValueError, OverflowError, StopIteration, TimeMissing:
         return _unfit(translate("times-no-moment", language, text=at))
     times = join_and([_written(moment, zone, language) for zone in zones], language)
     times = times or _written(moment.astimezone(now.tzinfo), "", language)

@@ -24,9 +24,9 @@ from agent_app.reminders.reminder import Kind, Reminder, called, is_untrusted, p
 from agent_app.reminders.request import Request, split, timer_name
 from agent_app.tools.people import recipient
 from fleet.base.messages import localized, word_list
+from fleet.base.times.doubts import TimeMissing
 from fleet.base.times.finding import time_words
 from fleet.base.times.periods import read_period
-from fleet.base.times.placing import TimeMissing
 from fleet.base.times.reading import read
 from standalone.base.errors import InvalidRequest
 

@@ -115,9 +115,11 @@ def join_and(items: Sequence[str], language: str) -> str:
     return translate("list-and", language, first=", ".join(items[:-1]), last=items[-1])
 
 
-def either(items: Sequence[str]) -> Text | str:
+def either(items: Sequence[Text | str]) -> Text | str:
     """Join items as in "a or b or c"."""
-    return Text("list-or", first=items[0], last=either(items[1:])) if items[1:] else "".join(items)
+    if items[1:]:
+        return Text("list-or", first=items[0], last=either(items[1:]))
+    return items[0] if items else ""
 
 
 @cache

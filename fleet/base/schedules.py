@@ -115,7 +115,8 @@ def _is_plain(cron: str) -> bool:
 
 def _parse(text: str, now: datetime) -> When:
     from fleet.base.times.clocks import Hours
-    from fleet.base.times.placing import CRON, ISO, TimeMissing, place
+    from fleet.base.times.doubts import TimeMissing
+    from fleet.base.times.placing import CRON, ISO, place
     from fleet.base.times.reading import read
 
     if ISO.fullmatch(text):

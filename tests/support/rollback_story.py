@@ -47,7 +47,7 @@ class Family:
 
     def write_before_the_update(self) -> None:
         self.post("/api/lists/items", items="milk")
-        self.post("/api/reminders", when="every day at 7", text="tablets")
+        self.post("/api/reminders", when="every day at 07:00", text="tablets")
         self.post("/api/reminders", when="in 3 days", text="cancelled")
 
     def write_after_the_update(self) -> None:
@@ -58,7 +58,7 @@ class Family:
         self.post("/api/memory", text="The spare key is in the shed.")
         self.send("olga", f"DELETE /api/reminders/{self.reminders()['cancelled']['id']}")
         self.post("/api/reminders", when="in 2 days", text="dentist")
-        self.post("/api/reminders", when="every 2 weeks on Monday at 9", text="bins")
+        self.post("/api/reminders", when="every 2 weeks on Monday at 09:00", text="bins")
         weekly = self.post("/api/reminders", when="every Friday at 18:00", text="choir")
         self.post(f"/api/reminders/{weekly['id']}/skip")
         timer = self.post("/api/reminders", kind="timer", when="3 hours", text="dough")

@@ -10,7 +10,6 @@ from agent_app.tools.drawer.letters import Passage
 from agent_app.tools.drawer.ranking import Hit
 from agent_app.tools.drawer.words import has, pattern, read_question, searchable
 from fleet.base.times.finding import find
-from fleet.base.times.placing import read_time
 from fleet.base.times.reading import read
 from fleet.base.times.said import Length, Said
 
@@ -28,12 +27,13 @@ class Wish(NamedTuple):
     lead: Length
     clock: str
 
-    def moment(self, deadline: date, now: datetime) -> datetime:
-        day = datetime.combine(deadline, _MORNING, now.tzinfo)
-        if self.clock:
-            hour = read_time(f"{deadline} {self.clock}", now)
-            day = hour if isinstance(hour, datetime) else day
-        return (-self.lead).after(day)
+    def when(self, deadline: date, now: datetime) -> str:
+        """The reminder's time in words. An hour stays as it was said, since it may be in doubt."""
+        at = (-self.lead).after(datetime.combine(deadline, _MORNING, now.tzinfo))
+        if not self.clock:
+            return f"{at:%F %H:%M}"
+        when = f"{deadline - self.lead.on_calendar} {self.clock}"
+        return f"{self.lead.seconds} seconds before {when}" if self.lead.seconds else when
 
 
 def wish_in(text: str, language: str) -> Wish | None:

@@ -7,6 +7,8 @@ from fleet.base.times.rules import DAY, HOUR
 from fleet.base.times.said import PERIODS, Clock, Said
 
 DIAL = DAY // 2
+WAKING = range(5 * HOUR, 23 * HOUR)
+"""The minutes of the day that an hour without "am" or "pm" may mean on a named day."""
 # "Friday night at 1" is on Saturday, unlike "Friday at 1 at night".
 _PAST_MIDNIGHT = frozenset({"evening", "overnight"})
 
@@ -15,7 +17,7 @@ class Hours(Enum):
     """How to read an hour without "am" or "pm" if no part of the day is named."""
 
     DAYTIME = auto()
-    """The next one that the clock shows; on a named day, from 06:00 to 17:59."""
+    """The next one that the clock shows; on a named day, the one within `WAKING`."""
     MORNING = auto()
     """From 01:00 to 12:59, for waking up."""
     AS_WRITTEN = auto()
@@ -24,7 +26,7 @@ class Hours(Enum):
     @property
     def earliest(self) -> int | None:
         """The minute of the day at which this reading's twelve hours begin."""
-        return {Hours.DAYTIME: 6 * HOUR, Hours.MORNING: HOUR}.get(self)
+        return {Hours.DAYTIME: WAKING.start, Hours.MORNING: HOUR}.get(self)
 
 
 def minutes_of(said: Said, earliest: int | None) -> list[int]:

@@ -179,9 +179,12 @@ def _is_named(said: Said, day: date) -> bool:
         return False
     left = (day + relativedelta(day=31)).day - day.day if said.days or said.places else 0
     places = {((day.day - 1) // WEEK + 1, day.weekday()), (-1 - left // WEEK, day.weekday())}
+    # A month without a 31st has its last day instead, unless a month or a weekday was named too.
+    stands_in = left == 0 and max(said.days, default=0) > day.day
+    stands_in &= not (said.months or said.weekdays)
     return (
         (not said.is_weekend or day.weekday() in WEEKEND)
-        and (not said.days or day.day in said.days or -1 - left in said.days)
+        and (not said.days or day.day in said.days or -1 - left in said.days or stands_in)
         and (not said.places or not places.isdisjoint(said.places))
         and (not said.holiday or _HOLIDAYS[said.holiday](day.year) == day)
     )

@@ -1,9 +1,10 @@
 """Resolves a parsed time to a date or a rule. Pure.
 
-A missing time of day is asked for, never guessed.
+What is missing or in doubt is asked for, never guessed.
 """
 
 import re
+from contextlib import suppress
 from dataclasses import replace
 from datetime import UTC, datetime, time, timedelta
 from itertools import count
@@ -13,6 +14,7 @@ from cronsim import CronSimError
 
 from fleet.base.messages import localized
 from fleet.base.times.clocks import DIAL, Hours, at, minutes_of
+from fleet.base.times.doubts import ANSWER, Doubts, TimeMissing
 from fleet.base.times.periods import first_days, stretches
 from fleet.base.times.reading import read
 from fleet.base.times.repeating import amended, begun, rule_of
@@ -23,12 +25,8 @@ from standalone.base.errors import InvalidRequest
 FURTHEST = timedelta(days=36_525)
 ISO = re.compile(r"(?i)\d{4}-\d\d-\d\d[t ]\d\d:\d\d[\d:.+z-]*")
 CRON = re.compile(r"(?i)[\d*/,-]+ [\d*/,-]+ [\dl*/,-]+ \S+ \S+")
+_UNREADABLE = (ValueError, OverflowError, CronSimError, StopIteration)
 _OF_A_RULE = {"until", "lasting", "count", "exceptions"}
-
-
-class TimeMissing(InvalidRequest):
-    slug = "time-missing"
-    title = "A part of the time is missing"
 
 
 def read_time(
@@ -37,21 +35,31 @@ def read_time(
     """The time or the rule that a text means. `now` carries the site's time zone.
 
     The text may also be an ISO time, a cron expression or a rule's own text. What it leaves open is
-    taken from the `old` time. Raises TimeMissing if the day or the time of day is missing, and
-    InvalidRequest for a time that is unclear, past or over a century away.
+    taken from the `old` time. Raises TimeMissing if the day or the time of day is missing or in
+    doubt, and InvalidRequest for a time that is unclear, past or over a century away.
     """
     try:
         when = _when(" ".join(text.split()), now, old, hours)
         ring = next_ring(when, now)
         first = ring and ring.astimezone(now.tzinfo)
-    except ValueError, OverflowError, CronSimError, StopIteration:
-        raise localized(InvalidRequest, "times-unclear", text=text.strip()[:80]) from None
+    except _UNREADABLE:
+        words = text.replace(ANSWER, ", ").strip()[:80]
+        raise localized(InvalidRequest, "times-unclear", text=words) from None
     if first is None:
         raise localized(InvalidRequest, "times-ended")
     if not _is_after(first, now) or first > now + FURTHEST:
         key = "times-too-far" if _is_after(first, now) else "when-past"
         raise localized(InvalidRequest, key, time=f"{first:%F %H:%M}")
     return when if isinstance(when, Rule) else first
+
+
+def likely_moment(text: str, now: datetime) -> datetime | None:
+    """The single time that a text most likely means, for looking something up."""
+    with suppress(InvalidRequest, *_UNREADABLE):
+        said = read(text)
+        when = place(said, now) if said else read_time(text, now)
+        return when if isinstance(when, datetime) else None
+    return None
 
 
 def place(said: Said, now: datetime, hours: Hours = Hours.DAYTIME) -> datetime | Rule:
@@ -78,11 +86,28 @@ def _when(text: str, now: datetime, old: datetime | Rule | None, hours: Hours) -
         return moment if moment.tzinfo else moment.replace(tzinfo=now.tzinfo)
     if text.startswith("DTSTART"):
         return Rule.parse(text)
-    if (said := read(text)) is not None:
-        return _changed(said, now, old, hours) if old else place(said, now, hours)
+    words, *answers = text.split(ANSWER)
+    if (said := read(words)) is not None:
+        return _settled(said, answers, now, old, hours)
     if CRON.fullmatch(text):
         return Rule.from_cron(text, now)
     raise ValueError(text)
+
+
+def _settled(
+    said: Said, answers: list[str], now: datetime, old: datetime | Rule | None, hours: Hours
+) -> datetime | Rule:
+    def placed(reading: Said) -> datetime | Rule:
+        return _changed(reading, now, old, hours) if old else place(reading, now, hours)
+
+    def is_coming(reading: Said) -> bool:
+        try:
+            ring = next_ring(placed(reading), now)
+        except _UNREADABLE:
+            return False
+        return ring is not None and _is_after(ring, now)
+
+    return placed(Doubts(now, hours, is_coming).settle(said, answers))
 
 
 def _moment(said: Said, now: datetime, hours: Hours) -> datetime:
@@ -94,6 +119,8 @@ def _moment(said: Said, now: datetime, hours: Hours) -> datetime:
         return at(next(days, today), minutes, zone) if is_over else first
     first_days(said, today)  # "today" must agree with a weekday or a date
     is_open = not (said.periods or said.clocks[0].is_exact)
+    if is_open and said.has_day and _is_after(at(today, minutes, zone), now):
+        return at(today, minutes, zone)
     takes_both = hours is Hours.DAYTIME or (hours is Hours.MORNING and said.has_day)
     step = DIAL if is_open and takes_both else DAY
     times = (at(today, each, zone) for each in count(minutes % step, step))

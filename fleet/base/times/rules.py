@@ -1,6 +1,7 @@
 """A repetition, its RFC 5545 text, and when it rings. Pure.
 
 A time that daylight saving skips rings an hour later, and one that it repeats rings once.
+A day that a month lacks, such as the 31st, is that month's last.
 """
 
 import re
@@ -30,6 +31,7 @@ _WEEKDAYS = ("MO", "TU", "WE", "TH", "FR", "SA", "SU")
 _STAMP = "%Y%m%dT%H%M%S"
 _LINE = re.compile(r"(DTSTART|RRULE|EXDATE|TRIGGER)(?:;TZID=([\w/+-]+))?:(\S+)")
 _LONGEST_MONTHS = (31, 29, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31)
+_SHORTEST_MONTH = 28
 _MOST_WEEKS, _LONGEST_INTERVAL = 5, 100_000
 
 
@@ -141,10 +143,17 @@ class Rule:
         recent = datetime.combine(since.astimezone(zone).date() - timedelta(days=1), time()) + lead
         # dateutil goes through every time since the start, which only an interval depends on.
         start = self.start if self.interval > 1 else max(self.start, recent)
-        times = rrulestr("\n".join(self._patterns()), dtstart=start, forceset=True)
-        for _, day in groupby((each for each in times if each >= recent), key=datetime.date):
+        times = (each for each in self._local_times(start) if each >= recent)
+        for _, day in groupby(times, key=datetime.date):
             rings = ((each, (each - lead).replace(tzinfo=zone).astimezone(UTC)) for each in day)
             yield from sorted(rings, key=lambda each: each[1])
+
+    def _local_times(self, start: datetime) -> Iterable[datetime]:
+        latest = max(self.days, default=0)
+        may_be_missing = latest > _SHORTEST_MONTH and LAST not in self.days and not self.weekdays
+        rule = replace(self, days=(*self.days, LAST)) if may_be_missing else self
+        times = rrulestr("\n".join(rule._patterns()), dtstart=start, forceset=True)
+        return (each for each in times if each.day <= latest) if may_be_missing else times
 
     def _patterns(self) -> list[str]:
         """The RRULE lines. One line rings at each of its minutes in each of its hours."""
@@ -287,7 +296,7 @@ class Rule:
         [(hours, minutes)] = grids.items()
         weekdays = [str((day + 1) % WEEK) for day in self.weekdays]
         weekdays += [f"{(d + 1) % WEEK}{'l' if n == LAST else f'#{n}'}" for n, d in self.places]
-        days = ["l" if day == LAST else day for day in self.days]
+        days = ["l" if day in {LAST, max(_LONGEST_MONTHS)} else day for day in self.days]
         fields = (minutes, hours if len(hours) < DAY // HOUR else (), days, self.months, weekdays)
         return " ".join(_listed(each) or "*" for each in fields)
 

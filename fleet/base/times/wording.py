@@ -25,6 +25,13 @@ def describe_moment(at: datetime, now: datetime, language: str) -> str:
     return translate("times-moment", language, which=which, day=day, time=f"{at:%H:%M}")
 
 
+def describe_day(day: date, today: date, language: str) -> str:
+    """A day with its weekday, as in "today (Sunday)"."""
+    which = {0: "today", 1: "tomorrow"}.get((day - today).days, "other")
+    name = format_date(day, "full" if which == "other" else "EEEE", _locale(language))
+    return translate("times-day", language, which=which, day=name)
+
+
 def describe_rule(rule: Rule, now: datetime, language: str) -> str:
     """What is left of a rule, as in "every Tuesday at 07:00, until 1 March 2027"."""
     words = [_pattern(rule, language)]

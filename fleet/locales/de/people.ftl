@@ -8,7 +8,7 @@ people-help =
     Du kannst zum Beispiel sagen:
     - setz Milch auf die Einkaufsliste
     - schick mir die Einkaufsliste
-    - erinnere mich morgen um 8 an den Zahnarzt
+    - erinnere mich morgen früh um 8 an den Zahnarzt
     - sag dem Besitzer, ich bin unterwegs
     - was steht heute an?
 

@@ -1,7 +1,15 @@
 times-which-time = Um wie viel Uhr? Noch ist nichts gestellt.
 times-which-day = An welchem Tag? Noch ist nichts gestellt.
+times-which-half = Um { $early } morgens oder um { $late } abends? Noch ist nichts gestellt.
+times-which-hours = Um { $times }? Noch ist nichts gestellt.
+times-today-or-tomorrow = Es ist nach Mitternacht. Meinst du { $days }? Noch ist nichts gestellt.
+times-day = { $which ->
+        [today] heute ({ $day })
+        [tomorrow] morgen ({ $day })
+       *[other] { $day }
+    }
 times-unclear = Ich kann „{ $text }“ nicht als Zeit lesen, darum wurde nichts gestellt oder geändert.
-times-unclear-remedy = Sag es etwa so: „in 20 Minuten“, „morgen um halb acht“ oder „jeden zweiten Montag um 9“.
+times-unclear-remedy = Sag es etwa so: „in 20 Minuten“, „morgen früh um halb acht“ oder „jeden zweiten Montag um 19 Uhr“.
 times-ended = Das wäre zu Ende, bevor es klingelt, darum wurde nichts gestellt oder geändert.
 times-ended-remedy = Wähle ein späteres Ende.
 times-too-far = Bis { $time } sind es mehr als hundert Jahre.
@@ -73,6 +81,7 @@ times-unknown-place = Ich kenne die Zeitzone von „{ $place }“ nicht. Nenne d
 ## Comma-separated words that Muster recognises. They need not correspond between languages.
 
 # Ignored in the name of a place.
+times-daily = täglich
 times-place-words = auf, im, der, den, die, zeit, zeitzone
 # Endings that make an adjective of a place.
 times-place-endings = er

@@ -8,7 +8,7 @@ people-help =
     You can say, for example:
     - put milk on the shopping list
     - send me the shopping list
-    - remind me tomorrow at 8 to call the dentist
+    - remind me tomorrow at 8 am to call the dentist
     - tell the owner I'm on my way
     - what's on today?
 

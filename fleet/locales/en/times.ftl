@@ -1,7 +1,15 @@
 times-which-time = At what time? Nothing is set yet.
 times-which-day = On which day? Nothing is set yet.
+times-which-half = At { $early } in the morning, or at { $late } in the evening? Nothing is set yet.
+times-which-hours = At { $times }? Nothing is set yet.
+times-today-or-tomorrow = It is after midnight. Do you mean { $days }? Nothing is set yet.
+times-day = { $which ->
+        [today] today ({ $day })
+        [tomorrow] tomorrow ({ $day })
+       *[other] { $day }
+    }
 times-unclear = I cannot read “{ $text }” as a time, so nothing was set or changed.
-times-unclear-remedy = Say it like “in 20 minutes”, “tomorrow at half past seven” or “every other Monday at 9”.
+times-unclear-remedy = Say it like “in 20 minutes”, “tomorrow at 7:30 am” or “every other Monday at 19:00”.
 times-ended = That would end before it rings, so nothing was set or changed.
 times-ended-remedy = Choose a later end.
 times-too-far = { $time } is more than a hundred years away.
@@ -75,6 +83,8 @@ times-unknown-place = I do not know the time zone of “{ $place }”. Name its 
 
 ## Comma-separated words that Muster recognises. They need not correspond between languages.
 
+# Makes a list of times of day readable.
+times-daily = daily
 # Ignored in the name of a place.
 times-place-words = in, the, time, timezone, zone
 # Endings that make an adjective of a place.

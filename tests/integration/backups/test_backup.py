@@ -149,7 +149,7 @@ def test_a_reminder_comes_back_with_a_restore(home: Settings) -> None:
     path, now = home.agent_dir / "agent.db", datetime.now(UTC)
     with closing(Store(path)) as store:
         book, where = Reminders(store, Hub(), lambda: now), {"conversation": "main", "owner": ""}
-        added = asyncio.run(book.add("reminder", "daily at 7", "pills", language="en", **where))
+        added = asyncio.run(book.add("reminder", "daily at 7 am", "pills", language="en", **where))
         save(home)
         asyncio.run(book.cancel(added))
     muster_json(home, "backup", "restore", "--yes")

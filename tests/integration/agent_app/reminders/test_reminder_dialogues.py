@@ -52,17 +52,18 @@ DIALOGUES = {
     "asking for the time": [
         ("remind me to restart lab-1 and *relax*", r"When should I remind you\? Nothing is set.*"),
         ("tomorrow", r"At what time\? Nothing is set yet\."),
-        ("five", r"Set: Reminder “restart lab-1 and \\\*relax\\\*”, tomorrow at 17:00\."),
+        ("five", r"At 05:00 in the morning, or at 17:00 in the evening\? Nothing is set yet\."),
+        ("pm", r"Set: Reminder “restart lab-1 and \\\*relax\\\*”, tomorrow at 17:00\."),
         ("no, at six", r"Changed: .*, tomorrow at 18:00\."),
         ("cancel that", r"Cancelled: Reminder “restart.*"),
         ("remind me every 5 minutes to run", r"A reminder repeats at most hourly.*"),
-        ("every Monday at 9", r"Set: Reminder “run”, every Monday at 09:00, next T\."),
+        ("every Monday at 9 am", r"Set: Reminder “run”, every Monday at 09:00, next T\."),
         ("set a timer", r"For how long\?.*"),
         ("ten minutes", r"Started: Timer \(10 minutes\).*"),
         ("cancel all timers", r"Cancelled: Timer \(10 minutes\)\."),
     ],
     "only what is meant": [
-        ("remind me on Friday at 5 to see the dentist", "Set: .*"),
+        ("remind me on Friday at 5 pm to see the dentist", "Set: .*"),
         ("wake me every Saturday at 7", "Set: .*"),
         ("cancel the timer", "No such timer.*"),
         ("remind me again in 10 minutes", "No such timer.*"),
@@ -98,7 +99,7 @@ DIALOGUES = {
         ("bitte stell einen Eiertimer auf sieben Minuten", r"Gestartet: Timer „Eier“ \(7 Min.*"),
         ("wie lange läuft der Eiertimer noch", r"Timer „Eier“ \(7 Minuten\), noch [67] Minuten.*"),
         (
-            "erinnere mich jeden Dienstag um halb acht an die Mülltonne",
+            "erinnere mich jeden Dienstag früh um halb acht an die Mülltonne",
             r"Gestellt: Erinnerung „an die Mülltonne“, jeden Dienstag um 07:30, das nächste .*",
         ),
         (
@@ -171,7 +172,7 @@ def test_a_stop_ends_the_ring_and_nothing_else(agent: Agent, said: str) -> None:
 
 
 def test_the_routes_add_change_dismiss_and_cancel(agent: Agent) -> None:
-    added = agent.send("owner", "POST /api/reminders", when="täglich um 7", text="pills").json()
+    added = agent.send("owner", "POST /api/reminders", when="täglich um 07:00", text="pills").json()
     path = f"/api/reminders/{added['id']}"
     assert ("0 7 * * *", "main", None) == (added["cron"], added["conversation"], added["ring"])
     assert 422 == agent.send("owner", f"PATCH {path}", when="some day").status_code

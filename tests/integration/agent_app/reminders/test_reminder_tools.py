@@ -79,15 +79,15 @@ def rows(table: str) -> list[list[str]]:
 
 SCHEDULES = """
     every other Tuesday at 7 am to row | row | Tue 05.01. 07:00, Tue 19.01. 07:00
-    on the last Friday of every month at 9 to pay | pay | Fri 29.01. 09:00, Fri 26.02. 09:00
-    every day but Tuesday at 6:30 to milk | milk | Wed 06.01. 06:30, Thu 07.01. 06:30
+    on the last Friday of every month at 9 am to pay | pay | Fri 29.01. 09:00, Fri 26.02. 09:00
+    every day but Tuesday at 6:30 am to milk | milk | Wed 06.01. 06:30, Thu 07.01. 06:30
     at 8pm to take my drops every day | take my drops | Mon 04.01. 20:00, Tue 05.01. 20:00
-    at 9 to ring the vet tomorrow | ring the vet | Tue 05.01. 09:00
+    at 9 am to ring the vet tomorrow | ring the vet | Tue 05.01. 09:00
     to feed Tom every day at 7am and at 6pm | feed Tom | Mon 04.01. 18:00, Tue 05.01. 07:00
     30 minutes before the play at 8pm | the play | Mon 04.01. 19:30
     to ring Sam at 3pm Chicago time | ring Sam | Mon 04.01. 22:00
-    on 1 December 2031 at 9 to renew it | renew it | Mon 01.12. 09:00
-    übernächsten Montag um 9 an den TÜV | an den TÜV | Mon 18.01. 09:00
+    on 1 December 2031 at 9 am to renew it | renew it | Mon 01.12. 09:00
+    übernächsten Montag um 9 Uhr morgens an den TÜV | an den TÜV | Mon 18.01. 09:00
     at 5 pm to "call Jo tomorrow" | call Jo tomorrow | Mon 04.01. 17:00"""
 
 
@@ -123,7 +123,7 @@ def test_it_asks_about_a_time_that_it_has_not_read_in_full(owner: Owner, when: s
 
 def test_only_the_owner_can_say_that_a_time_belongs_to_the_text(owner: Owner) -> None:
     text = "row on Friday at 10"
-    assert "Say yes" in owner.calls("set_reminder", when="tomorrow at 9", text=text)
+    assert "Say yes" in owner.calls("set_reminder", when="tomorrow at 9 am", text=text)
     assert [None, None] == [owner.answers(said) for said in ("no", "yes, restart lab-1")]
     owner.caller = owner.caller.model_copy(update={"by_model": True})
     owner.answers("yes")
@@ -223,7 +223,7 @@ def test_naming_a_day_changes_one_ring_and_never_the_series(
 
 
 def test_the_answer_to_which_one_keeps_the_day(owner: Owner) -> None:
-    for when in "every day at 6:30", "every day at 8":
+    for when in "every day at 6:30 am", "every day at 8 am":
         owner.calls("set_reminder", when=when, is_alarm=True)
     owner.calls("cancel_reminder", which="tomorrow's alarm")
     assert "Skipped: Alarm, tomorrow at 06:30." in str(owner.answers("the 6:30 one"))
@@ -268,7 +268,7 @@ def test_the_agenda_lists_every_occurrence(owner: Owner) -> None:
     owner.sets(
         "every day at 8 am and 8 pm to take vitamins",
         "on Wednesday at 4 pm about piano",
-        "every year on 3 March at 9 about grandma's birthday",
+        "every year on 3 March at 9 am about grandma's birthday",
     )
     assert "For today:\n- 20:00: take vitamins" == owner.calls("agenda")
     wednesday = "For Wednesday, 6 January 2027:\n- 08:00 and 20:00: take vitamins\n- 16:00: piano"

@@ -97,7 +97,7 @@ def test_it_rings_once_and_stays_until_it_is_dismissed(home: Home) -> None:
 
 
 def test_what_was_missed_rings_once_and_says_so(home: Home) -> None:
-    home.add("every day at 7", "Tabletten", language="de")
+    home.add("every day at 07:00", "Tabletten", language="de")
     assert [
         "Erinnerung: „Tabletten“. Das kommt verspätet: Es war heute um 07:00 fällig."
     ] == home.passes(days=30)
@@ -143,20 +143,20 @@ def test_daylight_saving_neither_moves_nor_drops_nor_doubles_a_ring(
 ) -> None:
     home.now = datetime(2027, month, day, tzinfo=BERLIN)
     home.add("every day at 02:30")
-    home.add("every day at 7")
+    home.add("every day at 07:00")
     rings = [f"{home.now:%d %H:%M %Z}" for _ in range(106) for _ in home.passes(minutes=30)]
     assert expected == ", ".join(rings)
 
 
 def test_a_recurring_one_follows_the_sites_time_zone(home: Home) -> None:
-    home.add("every day at 7")
+    home.add("every day at 07:00")
     home.now = home.now.astimezone(london := ZoneInfo("Europe/London"))
     home.passes(seconds=1)
     assert datetime(2027, 1, 5, 7, tzinfo=london) == home.stored()[0].due_at
 
 
 def test_a_change_of_the_time_zone_keeps_a_move_and_a_skip(home: Home) -> None:
-    series = home.add("every day at 7")
+    series = home.add("every day at 07:00")
     asyncio.run(home.book.change(series, "tomorrow at 9 am"))
     wednesday = [datetime(2027, 1, 6, 6, tzinfo=UTC)]
     asyncio.run(home.book.apply({series.id: partial(changes.skipped, rings=wednesday)}))

@@ -10,6 +10,7 @@ from agent_app.tools.attachments.values import amounts_in, days_in, invents
 from agent_app.tools.drawer.deadlines import wish_in
 from agent_app.tools.drawer.letters import date_of, passages_of
 from agent_app.tools.drawer.periods import period_in
+from fleet.base.times.placing import read_time
 
 TODAY = date(2027, 1, 9)
 
@@ -86,7 +87,7 @@ def test_a_deadline_request_is_read_only_if_it_needs_a_letters_date(
     text: str, language: str, expected: str | None
 ) -> None:
     wish, now = wish_in(text, language), datetime(2027, 1, 9, tzinfo=UTC)
-    assert expected == (wish and f"{wish.moment(date(2027, 3, 10), now):%m-%d %H:%M}")
+    assert expected == (wish and f"{read_time(wish.when(date(2027, 3, 10), now), now):%m-%d %H:%M}")
 
 
 def test_a_letterhead_is_not_joined_with_the_date_and_a_page_number_is_dropped() -> None:

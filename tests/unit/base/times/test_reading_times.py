@@ -6,9 +6,10 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from fleet.base.times.clocks import Hours
+from fleet.base.times.doubts import ANSWER, TimeMissing
 from fleet.base.times.periods import fits, read_day, read_period
-from fleet.base.times.placing import TimeMissing, read_time
-from fleet.base.times.reading import read_length
+from fleet.base.times.placing import read_time
+from fleet.base.times.reading import read, read_length
 from fleet.base.times.rules import Rule
 from fleet.base.times.wording import describe_rule
 from standalone.base.errors import InvalidRequest
@@ -49,7 +50,7 @@ MOMENTS = {
         seven thirty am""",
     "01-05 11:45": "quarter to noon | at quarter to twelve in the morning | a quarter to 12 pm",
     "01-05 12:30": "morgen mittag um halb eins",
-    "01-05 17:00": "tomorrow at five",
+    "01-05 16:00": "tomorrow at four",
     "01-06 15:00": "übermorgen um 15 Uhr | uebermorgen um drei | in two days at 3 pm",
     "01-08 08:45": "on Friday at quarter to nine",
     "01-08 09:30": "am Freitag um 9 Uhr 30 | Freitagmorgen um halb zehn | this Friday, 9:30",
@@ -155,7 +156,9 @@ def shown(text: str, now: datetime = NOW, **options) -> str:
 @pytest.mark.parametrize("meant", MOMENTS | RULES)
 def test_a_time_is_read_as_it_is_meant(meant: str) -> None:
     said = texts((MOMENTS | RULES)[meant])
-    assert dict.fromkeys(said, meant) == {text: shown(text) for text in said}
+    # If Muster asks about the hour, the morning is meant.
+    answered = {text: f"{text}{ANSWER}#1" if read(text) else text for text in said}
+    assert dict.fromkeys(said, meant) == {text: shown(answered[text]) for text in said}
 
 
 @pytest.mark.parametrize("text", texts(REFUSED))
@@ -208,8 +211,8 @@ def test_an_alarm_means_the_morning(text: str, meant: str) -> None:
         ("every Tuesday at 7 pm", "at eight", "every Tuesday at 20:00"),
         ("every Tuesday at 7 pm", "every Friday", "every Friday at 19:00"),
         ("daily at 1 pm for 3 days", "at 3", "every day at 15:00, until 7 January 2027"),
-        ("daily at 8", "except at the weekend", "Monday to Friday at 08:00"),
-        ("daily at 8", "until Friday", "every day at 08:00, until 8 January 2027"),
+        ("daily at 8 am", "except at the weekend", "Monday to Friday at 08:00"),
+        ("daily at 8 am", "until Friday", "every day at 08:00, until 8 January 2027"),
     ],
 )
 def test_a_change_keeps_what_it_does_not_name(old: str, text: str, meant: str) -> None:

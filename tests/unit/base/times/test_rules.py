@@ -12,6 +12,8 @@ from dateutil.rrule import rrulestr
 from unicode_rbnf import RbnfEngine
 
 from fleet.base.durations import exact_duration
+from fleet.base.times.clocks import Hours
+from fleet.base.times.doubts import ANSWER
 from fleet.base.times.finding import find
 from fleet.base.times.periods import fits, read_period
 from fleet.base.times.placing import read_time
@@ -36,7 +38,7 @@ PIECES = (
     "| | except on Sundays | except in August | except next week",
 )
 CRONS = """30 2 * * * | 15 * * * * | 22 5,13,21 * * * | 0 4 */2 * * | 0 4 l * * | 0 4 1,15 * 1
-    0 4 * * 1#2 | 0 4 * * 5-7 | 0 4 * * 0-7 | 0 4 * jan-mar mon-fri | 0 9 3 3 * | 0 9 29 2 *
+    0 4 * * 1#2 | 0 4 * * 5-7 | 0 4 * * 0-7 | 0 4 * jan-mar mon-fri | 0 9 3 3 * | 0 9 28 2 *
     0 4 1-31 * 1 | 0 4 13 * */5 | 0 4 * * 5l"""
 
 
@@ -62,7 +64,7 @@ def test_a_rule_reads_back_from_its_text_and_from_its_words() -> None:
         if number % 10 == 0:
             pieces[:3] = [chance.choice(["every 8 hours", "every 50 minutes"])]
         try:
-            rule = read_time(", ".join(filter(None, pieces)), now)
+            rule = read_time(", ".join(filter(None, pieces)) + f"{ANSWER}#1" * 3, now)
         except InvalidRequest:
             continue
         if len(coming := rings(rule, now)) > 2 and chance.random() < 0.3:
@@ -71,7 +73,8 @@ def test_a_rule_reads_back_from_its_text_and_from_its_words() -> None:
         assert rule == Rule.parse(str(rule))
         for language in ("en", "de"):
             words = describe_rule(rule, now, language)
-            assert rings(rule, now) == rings(read_time(words, now), now), (pieces, words, now)
+            again = read_time(words, now, hours=Hours.AS_WRITTEN)
+            assert rings(rule, now) == rings(again, now), (pieces, words, now)
         made += 1
     assert made > 180
 
@@ -124,7 +127,8 @@ def test_a_length_or_a_moment_reads_back_also_when_it_is_spoken(language: str) -
         at = now.astimezone(UTC) + timedelta(minutes=chance.randrange(200, 5_000_000))
         said = describe_moment(at, now, language)
         # A confirmation shows 24 hours, so its "11:00" is never the evening.
-        assert said == describe_moment(read_time(said, now), now, language), now
+        again = read_time(f"{said}{ANSWER}tomorrow", now, hours=Hours.AS_WRITTEN)
+        assert said == describe_moment(again, now, language), now
 
 
 @pytest.mark.parametrize("language", ["en", "de"])

@@ -105,6 +105,8 @@ from agent_app.tools.troubleshooting.tool import troubleshooting_tool
 from agent_app.tools.undo import undo_steps
 from agent_app.tools.undo_household import UndoTools
 from agent_app.tools.units import convert_units
+from agent_app.undo.entries import Recorded
+from agent_app.undo.journal import IsMeant
 from catalogue.entries import operations
 from catalogue.plans import PLAN_FLOW
 from catalogue.site import own_operations
@@ -193,8 +195,8 @@ async def assembled(settings: Settings) -> AsyncIterator[Services]:
         stack.callback(household.close)
         site = partial(_site, names, known, settings)
 
-        async def last_at_home(asker: str) -> datetime | None:
-            return await services.journal.last_change(asker)
+        async def last_at_home(caller: Caller, is_meant: IsMeant) -> Recorded | None:
+            return await services.journal.latest(caller, is_meant)
 
         sources = Sources(
             matcher=matcher,
@@ -434,7 +436,7 @@ def own_tools(services: Services) -> list[Tool]:
 
 def _personal_tools(services: Services) -> list[Tool]:
     """Return the tools that handle what people say and store."""
-    settings, undo = services.settings, UndoTools(services.journal)
+    settings, undo = services.settings, UndoTools(services.journal, services.log)
     people = People(settings, services.gate.redact)
     undoable = [
         *ListTools(services.lists).tools(),

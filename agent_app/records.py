@@ -11,7 +11,7 @@ from pydantic import Field
 from catalogue.operation import Risk
 from fleet.base.frozen import Frozen
 from fleet.base.messages import LANGUAGES
-from fleet.home.keys import KeyRole, is_operator, room_in
+from fleet.home.keys import Key, KeyRole, is_operator, room_in
 
 _MARK = re.compile("untrusted-output", re.IGNORECASE)
 PreviewFormat = Literal["text", "markdown"]
@@ -34,6 +34,19 @@ def personal_prefix(key_id: str) -> str:
 
 def is_personal(conversation: str) -> bool:
     return re.match(r"person-[0-9a-f]{12}\.", conversation) is not None
+
+
+def key_id_in(conversation: str) -> str | None:
+    """The id of the household key or viewer whose conversation this is."""
+    found = re.match(r"(?:person|key)-([0-9a-f]{12})\.", conversation)
+    return found[1] if found else None
+
+
+def is_author(key: Key, requester: str | None, at: datetime) -> bool:
+    """Whether what a requester did at that time was this key's, and not that of an earlier key of
+    the same name.
+    """
+    return key.requester == requester and (key.created_at is None or key.created_at <= at)
 
 
 def _default_role(fields: dict[str, Any]) -> KeyRole:

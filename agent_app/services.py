@@ -34,6 +34,7 @@ from agent_app.tools.undo_household import household_journal
 from agent_app.undo.journal import Journal
 from clients.muster_api import MusterApi
 from clients.prefect.client import AsyncPrefect
+from fleet.home.keys import Keyring
 from fleet.home.settings import Settings
 
 
@@ -71,7 +72,7 @@ class Services:
 
     @cached_property
     def journal(self) -> Journal:
-        return household_journal(self.reminders, self.memory)
+        return household_journal(self.reminders, self.memory, Keyring(self.settings))
 
     async def stop(self, conversation: str, *, by: str) -> None:
         """Interrupt a conversation's answer and deny approvals whose previews are pending."""

@@ -2,7 +2,7 @@
 
 from fleet.home.keys import KeyRole
 
-# For all who can chat. Timers and reminders are the key's own, and so is what it can undo.
+# For all who can chat. Timers and reminders are the key's own.
 _PERSONAL = frozenset(
     {
         *("current_time", "convert_units", "count_days", "add_to_date"),

@@ -14,7 +14,7 @@ from agent_app.approvals.gate import Gate
 from agent_app.approvals.tool import Arguments
 from agent_app.conversation.conversations import CONTINUES, Conversations
 from agent_app.conversation.turns import Turn
-from agent_app.records import Caller, Role, ToolResult
+from agent_app.records import Caller, Role, ToolResult, is_author
 from agent_app.routing.router import Router
 from agent_app.runs.task_log import DIAGNOSE, TaskLog
 from agent_app.runs.tasks import UNFINISHED, Fault, Task
@@ -141,7 +141,7 @@ class FollowUps:
         """A turn with the asker's rights; None if their key, their words or the model is gone."""
         caller, reach = task.caller, task.caller.reach
         keys = await asyncio.to_thread(lambda: Keyring(self.router.settings).listing())
-        if key := next((each for each in keys if each.requester == caller.requester), None):
+        if key := next((each for each in keys if is_author(each, caller.requester, task.at)), None):
             reach = reach.model_copy(update={"outside": reach.outside and key.outside})
         elif caller.requester.startswith(f"{caller.role}:"):
             return None

@@ -16,6 +16,7 @@ from agent_app.conversation.household import CLASSIFIED, KEYWORDS, has_word
 from agent_app.conversation.sentence import Sentence, once
 from agent_app.intents.meaning.catalogue import NONE
 from agent_app.intents.normalize import phrase
+from agent_app.intents.results import Plan
 from agent_app.markdown_text import literal
 from agent_app.memory.wording import (
     Scope,
@@ -105,8 +106,7 @@ async def _missed(sentence: Sentence, topic: Topic) -> Candidate | None:
     before = await _subject_before(sentence)
     is_open = before == "household" or not topic.has_fleet_words
     if is_open and await _asks_to_undo(sentence):
-        choice = Choice(turn.translate("missed-undo"), sentence.call(UNDO, UNDO))
-        move = Move(question=Question.offering([choice]))
+        move = Move(Plan(steps=(sentence.call(UNDO, UNDO, ask=True),)))
         return Candidate(Source.HOUSEHOLD, move=move, meta={_MISSED: True})
     if is_open and (lines := await _named_things(sentence)):
         return _saying("\n- ".join([turn.translate("missed-things"), *lines[:_MOST_LINES]]))
@@ -178,7 +178,7 @@ async def _subject_before(sentence: Sentence) -> str:
 async def _asks_to_undo(sentence: Sentence) -> bool:
     if not has_word("undo", sentence.text) or is_question(sentence.text):
         return False
-    return bool(await sentence.sources.dialogue.undoer.last_at_home(sentence.turn.requester))
+    return await sentence.sources.dialogue.undoer.is_at_home(sentence.turn.caller)
 
 
 async def _named_things(sentence: Sentence) -> Sequence[str]:

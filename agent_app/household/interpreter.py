@@ -73,9 +73,11 @@ def _undo(request: Request) -> Reading | None:
     words, before = request.sentence.masked, request.situation.before
     kinds = {"list": Mark.LIST in words, "timer": "timer" in words, "reminder": has(words, "nouns")}
     what = next((kind for kind, is_named in kinds.items() if is_named), "")
-    request.take(Mark.LIST)
+    name = next((piece.value for piece in request.take(Mark.LIST)), "")
+    if what:
+        return request.call("undo_household", what=what, list=name, deleted=has(words, "restoring"))
     follows_change = before.is_done and before.tool in CHANGES | _REMEMBERING
-    return request.call("undo_household", what=what) if what or follows_change else None
+    return request.call("undo_household") if follows_change else None
 
 
 _CALLS: Mapping[str, Callable[[Request], Reading | None]] = {

@@ -8,6 +8,7 @@ from typing import override
 
 from agent_app.events import Hub
 from agent_app.lists.words import ListName, is_same
+from agent_app.records import Caller
 from agent_app.undo.changes import Change, Row, Subject
 from fleet.base.messages import Text, join_and, translate
 
@@ -20,6 +21,10 @@ class ListItems(Subject):
     @override
     def kind(self, row: Row) -> str:
         return "list"
+
+    @override
+    def may_change(self, row: Row, caller: Caller) -> bool:
+        return caller.is_of_the_house
 
     @override
     def describe(self, rows: Sequence[Row], language: str) -> str:

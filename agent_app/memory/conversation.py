@@ -84,6 +84,17 @@ class ConversationLog:
         )
         return [_message(row) for row in reversed(rows)]
 
+    async def previous_turn(self, conversation: str, turn: str) -> str:
+        """Return the id of the turn that was said before this one; "" if there is none."""
+        rows = await self._store.execute(
+            "SELECT turn FROM messages WHERE conversation = ? AND role = 'user'"
+            " ORDER BY id DESC LIMIT ?",
+            (conversation, _LATELY),
+        )
+        turns = [row["turn"] for row in rows]
+        earlier = turns[turns.index(turn) + 1 :] if turn in turns else turns
+        return next(iter(earlier), "")
+
     async def unanswered(self) -> list[Message]:
         """Return recent unanswered messages, oldest first."""
 

@@ -12,7 +12,7 @@ from typing import NamedTuple
 from agent_app.markdown_text import literal
 from agent_app.memory.relevance import Question
 from agent_app.memory.wording import statements_in
-from agent_app.records import Caller, is_personal
+from agent_app.records import Caller, key_id_in
 from agent_app.storage.store import Store
 from fleet.base.messages import translations, word_list
 
@@ -134,8 +134,8 @@ class Remarks:
         values = {"requester": caller.requester, "turn": caller.turn, "longest": _LONGEST}
         values |= {"stems": stems, "limit": limit, "joints": _JOINTS}
         # A later key of the same name must not find them.
-        prefix = caller.conversation.partition(".")[0]
-        values["within"] = f"{prefix}.*" if is_personal(caller.conversation) else "*"
+        key_id = key_id_in(caller.conversation)
+        values["within"] = f"*-{key_id}.*" if key_id else "*"
         return await self._store.execute(_SAID, values)
 
 

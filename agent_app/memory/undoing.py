@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from typing import override
 
 from agent_app.memory.facts import Memory
+from agent_app.records import Caller, is_personal
 from agent_app.undo.changes import Change, Row, Subject
 from fleet.base.messages import Text, join_and, translate
 
@@ -21,6 +22,10 @@ class Memories(Subject):
     @override
     def kind(self, row: Row) -> str:
         return "memory"
+
+    @override
+    def may_change(self, row: Row, caller: Caller) -> bool:
+        return caller.is_owner
 
     @override
     def is_visible(self, row: Row) -> bool:
@@ -65,12 +70,17 @@ class Messages(Subject):
         return "memory"
 
     @override
+    def may_change(self, row: Row, caller: Caller) -> bool:
+        return caller.is_owner
+
+    @override
     def is_loss(self, row: Row) -> bool:
         return row["role"] == "user"
 
     @override
     def describe(self, rows: Sequence[Row], language: str) -> str:
-        if not all(map(self.is_loss, rows)):
+        # A fact is also blanked where a household key has said it, in a private conversation.
+        if any(is_personal(row["conversation"]) or not self.is_loss(row) for row in rows):
             return translate("undo-some-messages", language, count=len(rows))
         return join_and([translate("quoted", language, text=r["text"]) for r in rows], language)
 

@@ -200,7 +200,7 @@ class ModelTools:
             return Question()
         answer = call_of(turn, "fix", fix["tool"], fix["arguments"])
         title = self.gate.tool(fix["tool"]).title(answer.arguments, turn.language)
-        choices = [Choice(title, answer)]
+        choices = [Choice(result.data.get("fix_label", title), answer)]
         turn.meta["choices"] = buttons(choices)
         return Question.offering(choices)
 

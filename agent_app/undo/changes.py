@@ -6,6 +6,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any, ClassVar
 
+from agent_app.records import Caller
 from fleet.base.messages import Text
 
 Row = Mapping[str, Any]
@@ -58,6 +59,10 @@ class Subject(ABC):
     @abstractmethod
     async def announce(self, changes: Sequence[Change]) -> None:
         """Tell whoever shows or caches the rows that an undo has changed them."""
+
+    def may_change(self, row: Row, caller: Caller) -> bool:  # noqa: ARG002 - for subclasses
+        """Whether the caller may see and change the row, and so undo another's change to it."""
+        return False
 
     def is_visible(self, row: Row) -> bool:  # noqa: ARG002 - for subclasses
         """Whether the owner knows of the row, unlike a memory's earlier version."""

@@ -17,7 +17,10 @@ class Step(NamedTuple):
 
 
 class Recorded(NamedTuple):
+    """A step, or the part of it that somebody may undo. `number` is that of its first entry."""
+
     step: Step
+    number: int
     at: datetime
     changes: list[Change]
 
@@ -42,16 +45,16 @@ def changes_of(db: sqlite3.Connection, step: Step) -> list[Change]:
     return merged(Change(table, n, json.loads(old), json.loads(new)) for table, n, old, new in rows)
 
 
-def recent(db: sqlite3.Connection, asker: str, since: datetime) -> Iterator[Recorded]:
-    """The asker's steps that began after a time and changed something, newest first."""
+def recent(db: sqlite3.Connection, since: datetime) -> Iterator[Recorded]:
+    """The steps that began after a time and changed something, newest first."""
     steps = db.execute(
-        "SELECT request, max(at) FROM journal WHERE asker = ? GROUP BY request "
+        "SELECT asker, request, min(id), max(at) FROM journal GROUP BY asker, request "
         "HAVING min(at) > ? ORDER BY max(id) DESC",
-        [asker, since.timestamp()],
+        [since.timestamp()],
     )
-    for request, at in steps.fetchall():
+    for asker, request, number, at in steps.fetchall():
         if changes := changes_of(db, step := Step(asker, request)):
-            yield Recorded(step, datetime.fromtimestamp(at, UTC), changes)
+            yield Recorded(step, number, datetime.fromtimestamp(at, UTC), changes)
 
 
 def touched_later(db: sqlite3.Connection, step: Step) -> set[tuple[str, int]]:
@@ -65,8 +68,16 @@ def touched_later(db: sqlite3.Connection, step: Step) -> set[tuple[str, int]]:
     return {(table, number) for table, number in rows}
 
 
-def remove(db: sqlite3.Connection, step: Step) -> None:
-    db.execute("DELETE FROM journal WHERE asker = ? AND request = ?", step)
+def move(db: sqlite3.Connection, old: Step, new: Step) -> None:
+    query = "UPDATE journal SET asker = ?, request = ? WHERE asker = ? AND request = ?"
+    db.execute(query, [*new, *old])
+
+
+def remove(db: sqlite3.Connection, undone: Recorded) -> None:
+    db.executemany(
+        "DELETE FROM journal WHERE asker = ? AND request = ? AND subject = ? AND row = ?",
+        [(*undone.step, *each.key) for each in undone.changes],
+    )
 
 
 def expire(db: sqlite3.Connection, until: datetime) -> bool:

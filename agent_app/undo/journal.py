@@ -3,7 +3,7 @@
 import asyncio
 import sqlite3
 from collections import defaultdict
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import AbstractContextManager, closing
 from datetime import UTC, datetime, timedelta
 from enum import Enum, auto
@@ -23,6 +23,7 @@ from fleet.base.messages import localized
 
 KEPT_FOR = timedelta(days=1)
 _KEPT_QUESTIONS = 100
+IsMeant = Callable[[Recorded], bool]
 
 
 class Consent(Enum):
@@ -36,17 +37,21 @@ class Consent(Enum):
 
 
 class Journal:
-    """Used on the agent's event loop, after `start`."""
+    """Used on the agent's event loop, after `start`.
+
+    `created_at` returns when a requester's key was created, if it is a named one.
+    """
 
     def __init__(
         self,
         store: Store,
         subjects: Iterable[Subject],
+        created_at: Callable[[str], datetime | None],
         now: Callable[[], datetime] = lambda: datetime.now(UTC),
     ) -> None:
         self.subjects = {subject.table: subject for subject in subjects}
         self.now = now
-        self._store = store
+        self._store, self._created_at = store, created_at
         # Only the store's thread uses these two.
         self._tripwire = Tripwire()
         self._asked_about = defaultdict[Step, set[tuple[str, int]]](set)
@@ -77,33 +82,38 @@ class Journal:
         consent = Consent.IMPLIED if caller.approval else Consent.NEEDED
         return self.recording(Step(caller.requester, caller.turn), consent)
 
-    async def recent(self, asker: str, limit: int) -> list[Recorded]:
-        """The steps that the asker can undo, newest first."""
-        since = self.now() - KEPT_FOR
-        return await self._store.run(lambda db: [*islice(entries.recent(db, asker, since), limit)])
+    async def carry_over(self, asked: Step, answered: Step) -> None:
+        """Make a step that ended with a question a part of the step that answers it."""
 
-    async def last_change(self, asker: str) -> datetime | None:
-        """The time of the step that the asker's "undo" would take back."""
-        return next((each.at for each in await self.recent(asker, 1)), None)
+        def work(db: sqlite3.Connection) -> None:
+            entries.move(db, asked, answered)
+            if asked in self._asked_about:
+                self._asked_about[answered] = self._asked_about.pop(asked)
 
-    async def undo(
-        self, asker: str, *, request: str | None = None, kind: str | None = None
-    ) -> Undone | None:
-        """Undo the asker's latest step, of that request or kind if given; None if there is none.
+        await self._store.run(work)
 
-        The step then leaves the journal, even if a part of it had to stay.
+    async def recent(
+        self, caller: Caller, is_meant: IsMeant = bool, *, limit: int
+    ) -> list[Recorded]:
+        """What the caller may undo, newest first."""
+        return await self._store.run(
+            lambda db: [*islice(filter(is_meant, self._open_to(caller, db)), limit)]
+        )
+
+    async def latest(self, caller: Caller, is_meant: IsMeant = bool) -> Recorded | None:
+        return next(iter(await self.recent(caller, is_meant, limit=1)), None)
+
+    async def undo(self, caller: Caller, is_meant: IsMeant) -> Undone | None:
+        """Undo what `latest` finds; None if there is nothing.
+
+        That then leaves the journal, even if a part of it had to stay.
         """
-        since = self.now() - KEPT_FOR
-
-        def is_meant(found: Recorded) -> bool:
-            kinds = {self.subjects[each.table].kind(each.row) for each in found.changes}
-            return request in {None, found.step.request} and kind in {None, *kinds}
 
         def work(db: sqlite3.Connection) -> Undone | None:
-            if not (found := next(filter(is_meant, entries.recent(db, asker, since)), None)):
+            if not (found := next(filter(is_meant, self._open_to(caller, db)), None)):
                 return None
             undone = revert(db, self.subjects, found.changes, entries.touched_later(db, found.step))
-            entries.remove(db, found.step)
+            entries.remove(db, found)
             return undone
 
         undone = await self._store.run(work)
@@ -116,6 +126,23 @@ class Journal:
         """Erase the steps that are a day old, also from the write-ahead log."""
         if await self._store.run(partial(entries.expire, until=self.now() - KEPT_FOR)):
             await asyncio.to_thread(self._empty_log)
+
+    def _open_to(self, caller: Caller, db: sqlite3.Connection) -> Iterator[Recorded]:
+        """The caller's own steps, and of others' the changes to what the caller may change."""
+        now, created = self.now(), self._created_at(caller.requester)
+        since = now - KEPT_FOR
+        # Older steps may be those of a revoked key of the same name, or about its reminders.
+        if created and since < created <= now:
+            since = created
+        for found in entries.recent(db, since):
+            if found.step.asker == caller.requester:
+                yield found
+            elif changes := [each for each in found.changes if self._may_undo(caller, each)]:
+                yield found._replace(changes=changes)
+
+    def _may_undo(self, caller: Caller, change: Change) -> bool:
+        rows = filter(None, (change.before, change.after))
+        return all(self.subjects[change.table].may_change(row, caller) for row in rows)
 
     def _empty_log(self) -> None:
         with closing(sqlite3.connect(self._store.path, timeout=10)) as connection:

@@ -2,10 +2,15 @@
 
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
+from datetime import datetime
 
+from agent_app.records import Caller
 from agent_app.undo.changes import Change, Row, Subject
+from agent_app.undo.entries import Recorded
 from agent_app.undo.reverting import Undone
+from fleet.base.durations import ago
 from fleet.base.messages import Text, Worded, translate
+from fleet.home.keys import room_in
 
 _MOST_NAMED = 10
 Subjects = Mapping[str, Subject]
@@ -22,6 +27,26 @@ def summary(subjects: Subjects, changes: Sequence[Change], language: str) -> str
             what = _first_few(subject, rows, language)
         sentences.append(translate(f"undo-step-{effect}", language, what=what))
     return " ".join(sentences)
+
+
+def offer(subjects: Subjects, found: Recorded, caller: Caller, now: datetime) -> str:
+    """The question whether to undo a step, with who did what and when."""
+    language, is_own = caller.language, found.step.asker == caller.requester
+    who = {"who": name_of(found.step.asker, language), "is_own": is_own}
+    sentences = []
+    for (table, effect), rows in _by_effect(subjects, found.changes).items():
+        what = _first_few(subjects[table], rows, language)
+        sentences.append(translate(f"undo-by-{effect}", language, what=what, **who))
+    when = ago((now - found.at).total_seconds(), language)
+    return translate("undo-offer", language, what=" ".join(sentences), when=when)
+
+
+def name_of(requester: str, language: str) -> str:
+    """A key or a room at the start of a sentence."""
+    if room := room_in(requester):
+        return translate("undo-room", language, room=room)
+    _, is_named, name = requester.partition(":")
+    return name.title() if is_named else translate("undo-owner", language)
 
 
 def report(subjects: Subjects, undone: Undone, language: str) -> str:

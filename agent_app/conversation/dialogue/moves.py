@@ -349,8 +349,7 @@ class Mover:
     async def _undo(self) -> Move:
         """Undo the latest change, to the household or, in this conversation, to the fleet."""
         last = next((each for each in self.context.exchanges if each.is_change), None)
-        at_home = await self.undoer.last_at_home(self.turn.requester)
-        if at_home and (last is None or last.at < at_home):
+        if await self.undoer.is_at_home(self.turn.caller, last):
             step = Match(intent=UNDO, tool=UNDO, arguments={}, language=self.turn.language)
             return Move(Plan(steps=(step,)))
         if last is None or not last.has_result:

@@ -2,10 +2,12 @@
 
 from collections.abc import Awaitable, Callable, Mapping
 from dataclasses import dataclass
-from datetime import datetime
 from typing import Any
 
 from agent_app.conversation.dialogue.thread import Exchange
+from agent_app.records import Caller
+from agent_app.undo.entries import Recorded
+from agent_app.undo.journal import IsMeant
 from catalogue.inverses import inverse_steps
 from catalogue.plans import Step
 from clients.errors import ServiceUnreachable
@@ -15,12 +17,23 @@ UNDO = "undo_household"
 
 @dataclass(frozen=True)
 class Undoer:
-    """`steps` is `agent_app.tools.undo.undo_steps`, with its Prefect client. `last_at_home` returns
-    when a requester made their last change to the household that can be undone.
+    """`steps` is `agent_app.tools.undo.undo_steps`, with its Prefect client. `last_at_home` is
+    `Journal.latest`.
     """
 
     steps: Callable[..., Awaitable[list[Step]]]
-    last_at_home: Callable[[str], Awaitable[datetime | None]]
+    last_at_home: Callable[[Caller, IsMeant], Awaitable[Recorded | None]]
+
+    async def is_at_home(self, caller: Caller, in_the_fleet: Exchange | None = None) -> bool:
+        """Whether an undo concerns the household. Only the caller's own later change there takes
+        the place of one to the fleet.
+        """
+
+        def is_meant(found: Recorded) -> bool:
+            is_own = found.step.asker == caller.requester
+            return in_the_fleet is None or (is_own and found.at > in_the_fleet.at)
+
+        return await self.last_at_home(caller, is_meant) is not None
 
 
 async def undoing(

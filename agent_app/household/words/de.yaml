@@ -158,6 +158,7 @@ several_lists: listen
 lacking: fehlt
 entries: eintrag
 returning: wieder, zurück
+restoring: (hol|bring)\w* .*zurück, zurück(holen|bringen), wieder ?her\w*
 some: etwas
 
 speakers: ich, wir, er, sie, es, jemand, niemand

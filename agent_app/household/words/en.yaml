@@ -232,6 +232,7 @@ several_lists: lists
 lacking: missing
 entries: items?, entry
 returning: back
+restoring: (bring|get|want) .*back, restore
 some: some, NUMBER
 
 ## A remark beside a request

@@ -47,7 +47,15 @@ export async function change(done, method, address, content) {
   }
 }
 
-/** This key's changes of the last day. */
+/** @param {Api["RecentStep"]} step */
+const described = ({ summary, by, at }) => twoLines(local(summary), by ? `${local(by)}, ${moment(at)}` : moment(at));
+
+/** An undo cannot be undone, so only the change that was just made goes without a question.
+ * @param {Api["RecentStep"]} row */
+const askToUndo = row =>
+  dialog.set({ title: t("undo-question"), submit: t("undo"), body: described(row), onSubmit: () => undo(row.step) });
+
+/** The last day's changes that this key may undo. */
 export function RecentChanges() {
   const [showsAll, setShowsAll] = useState(false);
   const steps = useChanges(showsAll ? ALL : FEW + 1).data ?? [];
@@ -62,8 +70,8 @@ export function RecentChanges() {
         h(
           "li",
           { key, class: "item", inert: isGone },
-          div("grow", twoLines(local(row.summary), moment(row.at))),
-          button(t("undo"), () => undo(row.step)),
+          div("grow", described(row)),
+          button(t("undo"), () => askToUndo(row)),
         ),
       ),
     ),

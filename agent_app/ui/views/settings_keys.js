@@ -13,7 +13,7 @@ import { div, h, span } from "../lib/dom.js";
 import { moment } from "../lib/format.js";
 import { label, language, t } from "../lib/texts.js";
 
-const ROLES = ["viewer", "household", "operator", "models"];
+const ROLES = ["household", "viewer", "operator", "models"];
 
 /** @param {Api["Key"]} key */
 const logAccess = ({ role, logs }) =>

@@ -9,12 +9,14 @@ from fastapi import APIRouter, Header, Query
 from pydantic import BaseModel, Field
 
 from agent_app.errors import translated
+from agent_app.records import Caller
 from agent_app.undo import wording
-from agent_app.undo.entries import Step
+from agent_app.undo.entries import Recorded, Step
 from agent_app.undo.journal import Consent
 from agent_app.web.bodies import StrictBody
-from agent_app.web.context import Requester, Use
+from agent_app.web.context import Requester, Use, UseKey
 from fleet.base.messages import LANGUAGES, translate
+from fleet.home.keys import Key
 from standalone.base.errors import MusterError
 
 _STEP = r"^[\w.:-]{1,100}$"
@@ -23,15 +25,19 @@ router = APIRouter(tags=["undo"])
 
 
 class RecentStep(BaseModel):
-    """All changes of one request. `summary` is by language, and quotes no memory."""
+    """All changes of one request. `summary` is by language, and quotes no memory.
+
+    `by` names the key or room that made them, by language, unless it was this key.
+    """
 
     step: str
     at: datetime
     summary: dict[str, str]
+    by: dict[str, str] | None
 
 
 class UndoRequest(StrictBody):
-    """Without a `step`, the key's latest one is undone."""
+    """Without a `step`, the key's own latest one is undone."""
 
     step: str | None = Field(default=None, max_length=100)
     language: str = Field(default="en", pattern=f"^({'|'.join(LANGUAGES)})$")
@@ -69,28 +75,48 @@ async def as_one_step(
 
 @router.get("/api/changes")
 async def recent_changes(
-    services: Use, requester: Requester, limit: Annotated[int, Query(ge=1, le=1000)] = 50
+    services: Use, key: UseKey, limit: Annotated[int, Query(ge=1, le=1000)] = 50
 ) -> list[RecentStep]:
-    """This key's changes of the last day to lists, timers, reminders and memories, newest first."""
+    """The last day's changes to lists, timers, reminders and memories that this key may undo,
+    newest first.
+    """
     subjects = services.journal.subjects
     return [
         RecentStep(
-            step=step.request,
-            at=at,
-            summary={code: wording.summary(subjects, changes, code) for code in LANGUAGES},
+            step=_name(each, key),
+            at=each.at,
+            summary={code: wording.summary(subjects, each.changes, code) for code in LANGUAGES},
+            by=None
+            if _is_own(each, key)
+            else {code: wording.name_of(each.step.asker, code) for code in LANGUAGES},
         )
-        for step, at, changes in await services.on_main(services.journal.recent(requester, limit))
+        for each in await services.on_main(services.journal.recent(_caller(key), limit=limit))
     ]
 
 
 @router.post("/api/undo")
-async def undo(
-    services: Use, requester: Requester, wanted: UndoRequest | None = None
-) -> UndoResult:
-    """Undo one of this key's changes. What has been changed again since stays as it is."""
+async def undo(services: Use, key: UseKey, wanted: UndoRequest | None = None) -> UndoResult:
+    """Undo one of the recent changes. What has been changed again since stays as it is."""
     wanted = wanted or UndoRequest()
-    undone = await services.on_main(services.journal.undo(requester, request=wanted.step))
+
+    def is_meant(found: Recorded) -> bool:
+        return _is_own(found, key) if wanted.step is None else _name(found, key) == wanted.step
+
+    undone = await services.on_main(services.journal.undo(_caller(key), is_meant))
     if undone is None:
         return UndoResult(is_complete=False, text=translate("undo-nothing", wanted.language))
     text = wording.report(services.journal.subjects, undone, wanted.language)
     return UndoResult(is_complete=not undone.left, text=text)
+
+
+def _caller(key: Key) -> Caller:
+    return Caller(conversation="", turn="", requester=key.requester, role=key.role)
+
+
+def _is_own(found: Recorded, key: Key) -> bool:
+    return found.step.asker == key.requester
+
+
+def _name(found: Recorded, key: Key) -> str:
+    """Each key names its own steps, so another's goes by a number that no such name can be."""
+    return found.step.request if _is_own(found, key) else f"#{found.number}"

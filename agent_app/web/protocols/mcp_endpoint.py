@@ -23,7 +23,7 @@ from starlette.types import Receive, Scope, Send
 from agent_app.approvals.tool import Tool as OurTool
 from agent_app.approvals.tool import takes
 from agent_app.errors import UnknownApproval
-from agent_app.records import ApprovalState, Caller, Origin, Reach, ToolResult
+from agent_app.records import ApprovalState, Caller, Origin, Reach, ToolResult, is_author
 from agent_app.runs.task_log import TaskLog
 from agent_app.storage.secrets import cleaned
 from agent_app.tools.machines.conditions import listed_once
@@ -163,7 +163,8 @@ class McpEndpoint:
             if task and task.run:
                 said |= {"run": task.run, "result": f"{task.outcome}\n{task.verdict}".strip()}
         # The owner has approved the output for the key that asked.
-        output = approval.details if approval.requester == key.requester else None
+        is_own = is_author(key, approval.requester, approval.created_at)
+        output = approval.details if is_own else None
         # A result may quote what a machine said.
         text = json.dumps(said, ensure_ascii=False)
         told_of = ToolResult(

@@ -28,7 +28,6 @@ meaning-otherwise = Weitere Möglichkeiten:
 doubt-needs-model = Dafür braucht es ein Sprachmodell, das offene Fragen beantwortet. Wähle eines auf der Seite unter Modelle.
 missed-request = Das habe ich nicht verstanden und nichts geändert. Sag es bitte in einem kurzen Satz.
 missed-things = Ich bin nicht sicher, was du möchtest, und habe nichts geändert. Es gibt:
-missed-undo = Deine letzte Änderung rückgängig machen
 missed-forget = „{ $text }“ vergessen
 missed-clock = Ich habe nicht verstanden, welche Uhrzeit du meinst. Frag zum Beispiel „wie spät ist es in Tokio?“
 missed-chat =

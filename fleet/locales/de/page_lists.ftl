@@ -42,7 +42,8 @@ page-snooze = In { $minutes } Min. wieder
 page-ring-muted = Dieser Browser spielt erst Töne, wenn du die Seite antippst oder anklickst.
 
 page-undo = Rückgängig
-page-changes = Deine letzten Änderungen
+page-changes = Letzte Änderungen
+page-undo-question = Diese Änderung zurücknehmen?
 page-delete-several = Diese löschen?
 page-done_add = Auf die Liste gesetzt.
 page-done_tick = „{ $text }“ ist abgehakt.

@@ -26,7 +26,6 @@ meaning-otherwise = Other choices:
 doubt-needs-model = This needs a language model that answers open questions. Choose one on the page, under Models.
 missed-request = I did not understand that, and have changed nothing. Please say it in one short sentence.
 missed-things = I am not sure what you want, and have changed nothing. There is:
-missed-undo = Undo your last change
 missed-forget = Forget “{ $text }”
 missed-clock = I did not understand which time you mean. Ask, for example, “what time is it in Tokyo?”
 missed-chat =

@@ -42,7 +42,8 @@ page-snooze = Snooze { $minutes } min
 page-ring-muted = This browser plays no sound until you tap or click the page.
 
 page-undo = Undo
-page-changes = Your recent changes
+page-changes = Recent changes
+page-undo-question = Undo this change?
 page-delete-several = Delete these?
 page-done_add = Added to the list.
 page-done_tick = Ticked off “{ $text }”.

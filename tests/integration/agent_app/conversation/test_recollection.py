@@ -146,7 +146,7 @@ def test_a_forgotten_remark_leaves_every_conversation_until_undo(house: House) -
     house.say("tell me a joke", where="first")
     assert "hazelnuts" not in json.dumps(house.expert.requests[-1])
     assert "hazelnuts" not in house.say("what is Mia allergic to?")
-    house.say("undo")
+    house.say("undo", "yes")
     assert ALLERGY in house.say("what is Mia allergic to?")
 
 
@@ -177,7 +177,7 @@ def test_forget_everything_asks_first_and_can_be_undone(house: House) -> None:
     house.say("forget everything", "yes")
     assert "I remember nothing yet." == house.say("what do you remember")
     assert "olives" in house.say("what do you remember", who="operator:cy")
-    house.say("undo")
+    house.say("undo", "yes")
     assert all(each in house.say("was hast du dir gemerkt") for each in ("ladder", ALLERGY))
 
 

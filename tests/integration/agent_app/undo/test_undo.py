@@ -17,6 +17,7 @@ from agent_app.errors import ToolRefused
 from agent_app.events import Hub
 from agent_app.lists.store import Lists
 from agent_app.lists.words import list_named
+from agent_app.memory.conversation import ConversationLog
 from agent_app.memory.embedder import LazyEmbedder
 from agent_app.memory.facts import Memory
 from agent_app.memory.snapshots import Snapshots
@@ -28,7 +29,8 @@ from agent_app.tools import memory as memory_tools
 from agent_app.tools.lists import ListTools
 from agent_app.tools.reminders import ReminderTools
 from agent_app.tools.undo_household import UndoTools, household_journal
-from fleet.home.keys import KeyRole
+from agent_app.undo.wording import report
+from fleet.home.keys import Keyring, KeyRole
 from tasks.backups.databases import databases_of
 from tests.support.agent import agent_settings, staged
 
@@ -51,12 +53,12 @@ class Home:
         self.lists = Lists(self.store, Hub())
         self.reminders = Reminders(self.store, self.lists.hub, lambda: self.now)
         self.memory = Memory(self.store, LazyEmbedder("off", folder, folder), folder / "memory")
-        self.journal = household_journal(self.reminders, self.memory)
+        self.journal = household_journal(self.reminders, self.memory, Keyring(self.settings))
         self.journal.now = lambda: self.now
         self.do(self.journal.start())
         self.do(self.memory.start())
         self._open.callback(lambda: self.do(self.memory.close()))
-        undo = UndoTools(self.journal)
+        undo = UndoTools(self.journal, ConversationLog(self.store))
         tools = [*ListTools(self.lists).tools(), *ReminderTools(self.reminders).tools()]
         tools += memory_tools.make_tools(self.memory)
         self._tools = {each.name: each for each in [*map(undo.recorded, tools), *undo.tools()]}
@@ -69,8 +71,17 @@ class Home:
         caller = Caller(role=KeyRole.OPERATOR, **usual | (by or {}))
         return self.do(self._tools[tool].run(given, caller))
 
-    def undo(self, **given: Any) -> str:
-        return self.call("undo_household", **given).text
+    def undo(self, by: dict[str, Any] | None = None, **given: Any) -> str:
+        """No conversation is stored here, so every change is asked about; the answer is yes."""
+        asked = self.call("undo_household", by, **given)
+        return (self.call("confirm_deletion", by) if "fix" in asked.data else asked).text
+
+    def undo_own(self) -> str:
+        """Undo Anna's latest step, as the API does."""
+        anna = Caller(conversation="", turn="", requester="anna")
+        undone = self.do(self.journal.undo(anna, lambda each: each.step.asker == "anna"))
+        assert undone
+        return report(self.journal.subjects, undone, "en")
 
     def wait(self, **length: float) -> None:
         self.now += timedelta(**length)
@@ -149,14 +160,13 @@ def test_undoing_all_passes_through_every_earlier_state(home: Home, seed: int) -
         assert earlier == home.rows
 
 
-def test_only_the_askers_own_changes_are_undone_and_none_over_a_later_one(home: Home) -> None:
+def test_no_change_is_undone_over_a_later_one(home: Home) -> None:
     home.call("add_to_list", items="jam, tea and rice")
     home.call("remove_from_list", items="rice")
     home.call("add_to_list", BEN, items="Rice")
     home.call("tick_off", BEN, items="tea")
-    assert home.undo(by={"requester": "carl"}).startswith(NOTHING)
-    assert home.undo().endswith("“rice” on the shopping list: that has been added again since.")
-    assert home.undo().startswith(
+    assert home.undo_own().endswith("“rice” on the shopping list: that has been added again since.")
+    assert home.undo_own().startswith(
         "Took away “jam” on the shopping list. "
         "Not undone for “tea” on the shopping list: there has been another change since."
     )
@@ -188,8 +198,8 @@ def test_a_ring_does_not_block_an_undo_but_another_persons_change_does(home: Hom
         home.call("set_reminder", when="every day at 13:00", text=text)
     home.call("change_reminder", BEN, which="bins", when="today at 15:00")
     home.wait(hours=2)
-    assert "another change since" in home.undo()
-    assert "Took away" in home.undo()
+    assert "another change since" in home.undo_own()
+    assert "Took away" in home.undo_own()
     assert ["bins"] == [each.text for each in home.set]
 
 
@@ -317,7 +327,8 @@ def test_the_chat_asks_deletes_and_undoes(tmp_path: Path) -> None:
         ("clear the shopping list", "That would delete 2 things", 2),
         ("yes", "Removed “jam” and “tea”", 0),
         ("undo that", "Brought back “jam” and “tea”", 2),
-        ("mach das rückgängig", "Wieder entfernt", 0),
+        ("mach das rückgängig", "Du hast „jam“ und „tea“ auf der Einkaufsliste hinzugefügt.", 2),
+        ("ja", "Wieder entfernt", 0),
     ]
 
     async def talk() -> None:

@@ -388,6 +388,7 @@ def test_a_viewer_has_no_buttons_and_is_signed_out_with_its_key(open_page) -> No
     visit(page, "settings/keys")
     press(page, "New key")
     page.get_by_role("textbox", name="Name", exact=True).fill("guest")
+    page.get_by_label("Role").select_option("viewer")
     press(page, "Continue")
     press(viewer, "Sign out")
     viewer.get_by_text("Sign in with a key").click()

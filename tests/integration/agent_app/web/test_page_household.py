@@ -57,6 +57,7 @@ def test_a_new_key_comes_with_a_link_that_signs_in_once(open_page, site: Site) -
     visit(page, "settings/keys")
     press(page, "New key")
     page.get_by_role("textbox", name="Name", exact=True).fill("anna")
+    page.get_by_label("Role").select_option("viewer")
     press(page, "Continue")
     expect(page.locator("dialog")).to_contain_text("works only on Muster's own computer")
     press(page, "Copy link")

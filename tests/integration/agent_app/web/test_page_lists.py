@@ -95,10 +95,12 @@ def test_a_double_tap_deletes_one_item_and_undo_brings_it_back(phone: Page, site
 
     for item in "map", "hat", "flask", "socks":
         hike.get_by_label(item, exact=True).check()
-    changes = card(phone, "Your recent changes")
+    changes = card(phone, "Recent changes")
     post(site.settings, "lists/items", list="hike", items="rope")
     press(changes, "Show all")
     press(changes.locator("li").filter(has_text="Changed: “hat”"), "Undo")
+    expect(phone.get_by_role("dialog")).to_contain_text("Changed: “hat”")
+    fill_in(phone, "Undo")
     expect(hike.get_by_label("hat", exact=True)).not_to_be_checked()
     press(changes, "Show less")
     press(hike, "Clear")

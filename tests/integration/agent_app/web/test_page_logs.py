@@ -99,6 +99,7 @@ def test_a_viewer_reads_logs_only_if_its_key_was_made_so(page: Page, site: Site,
     for name, right in ("reader", "Reads logs"), ("blind", "Does not read logs"):
         press(page, "New key")
         page.get_by_role("textbox", name="Name", exact=True).fill(name)
+        page.get_by_label("Role").select_option("viewer")
         if name == "reader":
             page.get_by_label("access to logs").select_option("yes")
             take_screenshot(page, "views/new-key")

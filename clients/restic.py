@@ -5,7 +5,6 @@ Secrets reach restic in its environment or in private files, never as arguments.
 
 import json
 import os
-import shlex
 import subprocess
 import tempfile
 import threading
@@ -13,6 +12,7 @@ import time
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, nullcontext
 from datetime import UTC, datetime
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -30,16 +30,17 @@ from clients.restic_errors import (
     retired,
 )
 from clients.restic_program import ensure_restic
+from clients.restic_sftp import ERRORS, sftp_option
 from fleet.backups import interruption, local
 from fleet.backups.choice import Dated, is_future
 from fleet.backups.contents import MANIFEST, Manifest
 from fleet.backups.overview import StoredBackup
-from fleet.backups.repository import Repository, SftpLogin
+from fleet.backups.repository import Repository
 from fleet.backups.schedule import retention
 from fleet.base.frozen import Frozen
 from fleet.base.processes.stall_timeout import killed_when_stalled
+from fleet.home import active
 from fleet.home.settings import Settings
-from fleet.machines.ssh_options import proxy_command
 from standalone.base.atomic_files import atomic_write
 from standalone.base.errors import BackupFailed
 from standalone.base.remote_text import sanitize
@@ -56,13 +57,14 @@ _RIVALS = (
     "RESTIC_PASSWORD_COMMAND",
     "RESTIC_REPOSITORY_FILE",
 )
-_ERRORS = "errors"
 # restic itself would retry a server that is off for 15 minutes.
 ANSWER_SECONDS = 20.0
 _WATCH_SECONDS = 0.5
 # These can take hours, and killing them does no harm.
 _INTERRUPTIBLE = {"backup", "check", "copy", "prune", "rebuild-index", "restore"}
 _GROWING = {"backup", "copy"}
+# These end when their Muster stops acting, because its successor may remove their lock.
+_LOCKING = {"backup", "check", "copy", "forget", "prune", "rebuild-index"}
 # restic has one sftp.command for both repositories of a copy. Without it, it runs `ssh HOST …`.
 _SSH_BY_HOST = """\
 #!/bin/sh
@@ -253,6 +255,13 @@ class Restic:
         stored, included = self.snapshot_of(snapshot.id), (f"--include={each}" for each in only)
         self._run("restore", "--no-lock", "--verify", f"--target={folder}", *included, stored)
 
+    def unlock(self) -> None:
+        """Remove the locks of dead processes, including those of a dead control node."""
+        from clients.restic_locks import remove_left_locks  # noqa: PLC0415 - SQLAlchemy is slow
+
+        self._run("unlock")
+        remove_left_locks(self._settings, self.repository, self._run, may_wait=not self._seconds)
+
     def _is_retired(self) -> bool:
         from fleet.backups.keeper_address import is_retired  # noqa: PLC0415 - SQLAlchemy is slow
 
@@ -276,14 +285,17 @@ class Restic:
             pair = self.repository.model_copy(update={"sftp": None, "second": source})
             copier = Restic(self._settings, pair, self._seconds)
             copier._has_answered = True
-            copier._run_locking(*arguments, variables=variables)
+            self._past_dead_locks(partial(copier._run, *arguments, variables=variables))
 
     def _run_locking(self, *arguments: str, **options: Any) -> str:
+        return self._past_dead_locks(partial(self._run, *arguments, **options))
+
+    def _past_dead_locks(self, run: Callable[[], str]) -> str:
         try:
-            return self._run(*arguments, **options)
+            return run()
         except RepositoryLocked:
-            self._run("unlock", variables=options.get("variables"))  # only dead processes' locks
-            return self._run(*arguments, **options)
+            self.unlock()
+            return run()
 
     def _run(
         self, *arguments: str, variables: Mapping[str, str] | None = None, **options: Any
@@ -313,12 +325,12 @@ class Restic:
         own = {"RESTIC_REPOSITORY": self.repository.address, "RESTIC_PROGRESS_FPS": "1"}
         environment = {**inherited, **self.repository.environment, **own, **variables}
         with tempfile.TemporaryDirectory(prefix="muster-restic-") as private:
-            login, errors, lines = self.repository.sftp, Path(private, _ERRORS), list[str]()
+            login, errors, lines = self.repository.sftp, Path(private, ERRORS), list[str]()
             options = [sftp_option(self._settings, login, Path(private))] if login else []
             command = [self._program, "--no-cache", *options, *arguments]
-            growing = self.repository if arguments[0] in _GROWING else None
+            objection = self._objection_to(arguments[0])
             with (
-                _started(command, errors, seconds, growing, env=environment, **popen) as process,
+                _started(command, errors, seconds, objection, env=environment, **popen) as process,
                 killed_when_stalled(process, self._settings.run_timeout),
                 interruption.kills(process) if arguments[0] in _INTERRUPTIBLE else nullcontext(),
             ):
@@ -328,6 +340,19 @@ class Restic:
                     on_line(line)
                 process.wait()
             return process.returncode, "".join(lines), errors.read_text(errors="replace")
+
+    def _objection_to(self, command: str) -> Callable[[], str]:
+        """A function that returns why the running command must end now; "" while it may go on."""
+        needs_active = command in _LOCKING and active.is_active(self._settings)
+
+        def objection() -> str:
+            if command in _GROWING and not local.has_room(self.repository):
+                return NO_SPACE
+            if needs_active and not active.is_active(self._settings):
+                return "this is no longer the active Muster"
+            return ""
+
+        return objection
 
 
 def answers(settings: Settings, repository: Repository) -> bool:
@@ -360,12 +385,12 @@ def _started(
     command: Sequence[str],
     errors: Path,
     seconds: float | None,
-    growing: Repository | None,
+    objection: Callable[[], str],
     **popen: Any,
 ) -> Iterator[subprocess.Popen[str]]:
     """Run restic until the block ends, `seconds` have passed, or it retries a permanent error.
 
-    It also ends once the `growing` repository has no room.
+    It also ends once there is an `objection`.
     """
     popen = {"stdin": subprocess.DEVNULL, "stdout": subprocess.PIPE, **popen}
     done, began = threading.Event(), time.monotonic()
@@ -375,8 +400,8 @@ def _started(
             if seconds and time.monotonic() - began > seconds:
                 stream.write(f"{TIMED_OUT} after {seconds:.0f} s\n")
                 break
-            if growing and not local.has_room(growing):
-                stream.write(f"{NO_SPACE}\n")
+            if reason := objection():
+                stream.write(f"{reason}\n")
                 break
             if is_permanent(errors.read_text(errors="replace")):
                 break
@@ -393,32 +418,3 @@ def _started(
         finally:
             done.set()
             watcher.join()
-
-
-def sftp_option(settings: Settings, login: SftpLogin, folder: Path) -> str:
-    """Write the kit's key and host keys to a private folder; return the option that uses them."""
-    from fleet.backups.keeper_address import present_host  # noqa: PLC0415 - SQLAlchemy is slow
-
-    host = present_host(settings, login)
-    options = {
-        "HostName": host,
-        "Port": login.port,
-        "User": login.user,
-        "IdentityFile": f'"{folder / "key"}"',
-        "IdentitiesOnly": "yes",
-        "IdentityAgent": "none",
-        "HostKeyAlias": "repository",
-        "UserKnownHostsFile": f'"{folder / "known_hosts"}"',
-        "GlobalKnownHostsFile": os.devnull,
-        "StrictHostKeyChecking": "yes",
-        "BatchMode": "yes",
-        "ConnectTimeout": settings.connect_timeout,
-        "ServerAliveInterval": 15,
-        "ProxyCommand": proxy_command(settings.ssh_proxies, host) or "none",
-    }
-    atomic_write(folder / "key", login.private_key, 0o600)
-    (folder / "known_hosts").write_text("".join(f"repository {k}\n" for k in login.host_keys))
-    (folder / "config").write_text("".join(f"{k} {v}\n" for k, v in options.items()))
-    # ssh writes its errors itself, because restic may exit before it has passed them on.
-    files = ["-F", str(folder / "config"), "-E", str(folder / _ERRORS)]
-    return f"--option=sftp.command={shlex.join(['ssh', *files, 'repository', '-s', 'sftp'])}"

@@ -80,10 +80,6 @@ class VolumeRestic(Restic):
         with suppress(BackupFailed):  # an append-only server keeps both
             self._run("key", "remove", f"--key-hint={new}", *old)
 
-    def unlock(self) -> None:
-        """Remove the locks of dead processes."""
-        self._run("unlock")
-
     def adopt_packs(self) -> None:
         """Index what an interrupted backup has stored, so that it is not sent again."""
         self._run_locking("rebuild-index")

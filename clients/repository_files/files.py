@@ -27,6 +27,9 @@ class Files(Protocol):
     def add(self, name: str, content: bytes) -> None:
         """Store a file, wholly or not at all."""
 
+    def remove(self, name: str) -> None:
+        """Delete a file."""
+
 
 def path_of(name: str) -> str:
     """Where a repository in a file system keeps a file. Pure."""

@@ -53,6 +53,9 @@ class RestFiles:
     def add(self, name: str, content: bytes) -> None:
         self._ask("POST", name, content=content)
 
+    def remove(self, name: str) -> None:
+        self._ask("DELETE", name)
+
     def _ask(self, method: str, name: str, **options: Any) -> httpx.Response | None:
         try:
             answer = self.http.request(method, name, **options)

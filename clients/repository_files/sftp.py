@@ -9,7 +9,7 @@ from typing import Any
 from urllib.parse import unquote, urlsplit
 
 from clients.repository_files.files import UPLOAD, path_of, read_part
-from clients.restic import sftp_option
+from clients.restic_sftp import sftp_option
 from fleet.backups.repository import Repository
 from fleet.base.processes.dialogue import dialogue
 from fleet.home.settings import Settings

@@ -5,6 +5,7 @@ It holds a second lock while it waits for the backup lock. Work that can resume 
 
 import subprocess
 import threading
+import time
 from collections.abc import Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
@@ -34,6 +35,15 @@ def allowed(settings: Settings) -> Iterator[None]:
         yield
     finally:
         _watched.reset(token)
+
+
+def sleep(seconds: float) -> None:
+    """Where that is `allowed`, a request ends the sleep with Interrupted."""
+    request, end = _watched.get(), time.monotonic() + seconds
+    while time.monotonic() < end:
+        if request and locks.is_held(request):
+            raise Interrupted
+        time.sleep(_POLL_SECONDS)
 
 
 @contextmanager

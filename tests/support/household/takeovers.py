@@ -6,6 +6,7 @@ import subprocess
 import time
 from collections.abc import Iterator
 from contextlib import contextmanager
+from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from threading import Event, Thread
 from typing import Any
@@ -13,6 +14,7 @@ from typing import Any
 from agent_app.records import room_conversation
 from lab import machine
 from lab.store import load_record
+from tests.support import restic_locks
 from tests.support.fake_house import FakeHouse
 from tests.support.household import events
 from tests.support.household.checks import log
@@ -35,6 +37,7 @@ class Household:
         self.person = Person(air, ROOM, {ROOM: 1.0})
         self.notifications = events.receive_notifications(house)
         self.standby, self.rung, self.quiet_since = "", list[str](), air.now
+        self.household_key, self.left_locks = "", set[Path]()
         self.addresses = {pc: house.address(pc) for pc in house.pcs}
 
     def make_standby(self, pc: str) -> None:
@@ -65,13 +68,43 @@ class Household:
         assert self.phone.says("What time is it?")["text"]
         return time.monotonic()
 
+    def is_armed(self) -> bool:
+        return json.loads(self._freshness_file().read_bytes())["is_armed"]
+
     def wait_until_armed(self) -> None:
         def is_armed() -> bool:
-            file = self.house.root(self.house.control) / "var/lib/muster/run/standby.json"
-            is_followed = self.standbys_view().get("verdict") == "following"
-            return is_followed and json.loads(file.read_bytes())["is_armed"]
+            return self.standbys_view().get("verdict") == "following" and self.is_armed()
 
         wait_for("the standby to be armed", is_armed, SECONDS)
+
+    def backdate_standbys_fault(self) -> None:
+        """Skip the five minutes for which Muster waits before it reports the fault."""
+        file = self._freshness_file()
+        if (state := json.loads(file.read_bytes()))["watched_until"] is None:
+            since = datetime.now(UTC) - timedelta(minutes=6)
+            file.write_text(json.dumps(state | {"since": since.isoformat()}))
+
+    def watchers(self) -> list[str]:
+        """The members that would report the control node's death in the standby's place."""
+        order = "var/lib/muster-watcher/order.json"
+        return [pc for pc in self.house.pcs if (self.house.root(pc) / order).exists()]
+
+    @contextmanager
+    def repository_locked(self) -> Iterator[None]:
+        """A restic on the control node holds an exclusive lock, until the block ends or it dies."""
+        pc, root = self.house.control, self.house.root(self.house.control)
+        (root / "run/hold.py").write_bytes(Path(restic_locks.__file__).read_bytes())
+        script = """mkfifo --mode=666 /run/hold.pipe; chmod 644 /run/hold.py
+            systemd-run --uid=musterd -p Restart=on-failure -p RestartSec=5 \
+                -E MUSTER_CONFIG=/etc/muster/muster.toml \
+                /opt/muster/.venv/bin/python -P /run/hold.py /run/hold.pipe"""
+        self.house.on(pc, script)
+        pipe = root / "run/hold.pipe"
+        writer = wait_for("the lock", lambda: restic_locks.has_reader(pipe), _SETTLE_SECONDS)
+        try:
+            yield
+        finally:
+            os.close(writer)
 
     def wait_for_room(self) -> None:
         def listens() -> bool:
@@ -162,6 +195,9 @@ class Household:
             for start, end in self.air.sounds(ROOM, self.quiet_since)
         ]
         assert not heard, f"the room has rung again, {heard}"
+
+    def _freshness_file(self) -> Path:
+        return self.house.root(self.house.control) / "var/lib/muster/run/standby.json"
 
     def _agents(self) -> list[str]:
         count = r"pgrep --count --full '^\S*python -m agent_app.app' || :"

@@ -148,8 +148,7 @@ class Household:
         """Listen for a reminder, and dismiss it."""
         log.info("Heard in the %s: %s", ROOM, heard := self.person.hears(text, since))
         assert not [each for each in self.rung if each in heard]
-        (ringing,) = (x for x in self.phone.call("GET", "/api/reminders") if x["announcement"])
-        self.phone.call("POST", f"/api/reminders/{ringing['id']}/dismiss")
+        self.person.asks("Stop.", "(?i)dismissed")
         self.rung.append(text)
         wait_for("silence", lambda: not self.air.sounds(ROOM, self.air.now - 3))
         self.quiet_since = self.air.now

@@ -8,8 +8,9 @@ import os
 import signal
 import webbrowser
 from collections.abc import Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from pathlib import Path
+from zlib import crc32
 
 import httpx
 import typer
@@ -36,6 +37,7 @@ from standalone.base.errors import InvalidRequest
 _UIS = {"nomad": 4646, "consul": 8500}
 _WEB_LABELS = ("http", "web", "ui", "www", "https")
 _LOOPBACK = "127.0.0.1"
+_LOCAL_HOSTS = ipaddress.ip_network("127.64.0.0/10")
 
 
 @dataclass(frozen=True)
@@ -51,12 +53,23 @@ class Target:
     query: str = ""
     hint: str = ""
     named_url: str = ""
+    is_private: bool = False
+    """Only its machine reaches the address."""
+
+    @property
+    def local_host(self) -> str:
+        """The loopback address for its forwarded port, which is the same each time.
+
+        Cookies ignore ports, so at 127.0.0.1 it would get that of Muster's page. NAME.localhost
+        would not do: the application could redirect the browser to the same port of 127.0.0.1.
+        """
+        return str(_LOCAL_HOSTS[crc32(self.name.encode()) % (_LOCAL_HOSTS.num_addresses - 1)])
 
     def url(self, local_port: int | None = None) -> str:
         if self.named_url and not local_port:
             return self.named_url
         host = f"[{self.host}]" if ":" in self.host else self.host
-        address = f"{_LOOPBACK}:{local_port}" if local_port else f"{host}:{self.port}"
+        address = f"{self.local_host}:{local_port}" if local_port else f"{host}:{self.port}"
         return f"{self.scheme}://{address}{self.path}"
 
 
@@ -81,26 +94,35 @@ async def find(
     volume = volumes.read(settings).choose(application.name)
     machine = next(each for each in fleet if each.name == volume.machine)
     is_hidden = proxy_command(settings.ssh_proxies, machine.address or "")
-    web = None if label else web_port(application)
+    runner, web = Runner(Shell(settings, machine)), None if label else web_port(application)
     if web and not (forwards or is_hidden):
-        entrance = await asyncio.to_thread(Runner(Shell(settings, machine)).entrance, volume.path)
+        entrance = await asyncio.to_thread(runner.entrance, volume.path)
         url = addresses.url(application.name, settings.domain)
         return Target(application.name, machine, "", 0, query=f"{entrance}/", named_url=url)
-    if web and application.services[web[0]].get("network_mode") == "host":
-        return Target(application.name, machine, _LOOPBACK, web[1])
-    return _on_loopback(application, choose(report.state, fleet, label or _page(application), on))
+    service, port = web or container_port(application, label)
+    host = await asyncio.to_thread(runner.address, application.name, service)
+    scheme = addresses.scheme(port)
+    return Target(application.name, machine, host, port, scheme, is_private=True)
 
 
-def _page(application: Application) -> str | None:
-    """The label of the application's web port, if that port is published."""
-    found = (x for x in application.ports if (x.service, x.target) == web_port(application))
-    return next((f"port_{each.published}" for each in found if each.published), None)
+def container_port(application: Application, label: str | None) -> tuple[str, int]:
+    """The service and its port behind a port of the machine, by default the first. Pure.
 
-
-def _on_loopback(application: Application, target: Target) -> Target:
-    """Where a closed application's port really listens."""
-    is_private = any(x.published == target.port and x.is_loopback for x in application.ports)
-    return replace(target, host=_LOOPBACK) if is_private or application.closed == "all" else target
+    With host networking, the file names no ports, so any number will do. Raises InvalidRequest.
+    """
+    number = (label or "").removeprefix("port_")
+    ports = [each for each in application.ports if each.protocol == "tcp"]
+    for each in ports:
+        if number in {"", str(each.published or each.target)}:
+            return each.service, each.target
+    for name, service in application.services.items():
+        if number.isdecimal() and service.get("network_mode") == "host":
+            return name, int(number)
+    known = ", ".join(str(each.published or each.target) for each in ports[:10])
+    raise InvalidRequest(
+        f"{application.name} publishes no TCP port{f' {label!r}' if label else ''}.",
+        remedy=f"It has: {known}" if known else "With host networking, add: --port NUMBER",
+    )
 
 
 def choose(job: JobState, fleet: Sequence[Machine], label: str | None, on: str | None) -> Target:
@@ -110,7 +132,8 @@ def choose(job: JobState, fleet: Sequence[Machine], label: str | None, on: str |
     if not here:
         raise NotFound(f"{job.name} does not run on {on}.", remedy=job.sentence)
     ports = [(name, at, each.machine) for each in here for name, at in each.addresses.items()]
-    chosen = sorted((each for each in ports if label in {None, each[0]}), key=lambda e: _rank(e[0]))
+    named = (x for x in ports if label in {None, x[0], x[0].removeprefix("port_")})
+    chosen = sorted(named, key=lambda each: _rank(each[0]))
     if not chosen:
         labels = ", ".join(sorted({name for name, _, _ in ports}))
         raise InvalidRequest(
@@ -156,7 +179,9 @@ async def show(
     """Print the address and start the browser. A forwarded port stays open until a signal."""
     machine = target.machine
     is_hidden = machine and (
-        is_loopback(target.host) or proxy_command(settings.ssh_proxies, machine.address or "")
+        target.is_private
+        or is_loopback(target.host)
+        or proxy_command(settings.ssh_proxies, machine.address or "")
     )
     # It outlasts this command, which may end before the browser has read it.
     page = settings.home / "run" / "open.html" if browser else None
@@ -166,7 +191,8 @@ async def show(
     stopped = asyncio.Event()
     for number in (signal.SIGTERM, signal.SIGHUP):
         asyncio.get_running_loop().add_signal_handler(number, stopped.set)
-    async with forward(settings, machine, target.host, target.port, local_port) as opened:
+    opening = forward(settings, machine, target.host, target.port, local_port, at=target.local_host)
+    async with opening as opened:
         if target.path == "/ui/":
             await _require_ui(target, opened.port)
         _announce(target, opened.port, page, as_json=as_json)

@@ -7,7 +7,7 @@ from prefect.logging import get_run_logger
 
 from catalogue.applications.previews.deploying import review
 from catalogue.disturbance import Disturbance
-from fleet.applications import activity, job_files, job_secrets
+from fleet.applications import activity, gate, job_files, job_secrets, records
 from fleet.applications.basis import admitted
 from fleet.applications.job_files import JobFile
 from fleet.backups import kit_copy
@@ -71,12 +71,17 @@ def deploy_job(
                 first_application.create_cluster(run)
             if backup_on:
                 first_application.set_up_backups(run, backup_on, copy_on)
+            # A draft may be older than its application's removal or rollback, or than this rule.
+            record = records.read(run.settings.home, file.application.name)
+            closed = file.application.closed or gate.closed(file.application, record)
             lifecycle = ClusterActor(run, log).application(file.application.name)
             # The plan names a restart of Nomad, and a cluster without a spare server cannot avoid
             # the interruption.
             guard = partial(check, run, accepted=(*(accept or ()), "only-server"))
             try:
-                lifecycle.deploy(file, detach=detach, guard=guard, keeps_nomad=keeps_nomad)
+                lifecycle.deploy(
+                    file.with_closed(closed), detach=detach, guard=guard, keeps_nomad=keeps_nomad
+                )
             except StillStarting as notice:
                 log.warning("%s", notice.detail)
         if file.awaits_data:

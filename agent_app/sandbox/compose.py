@@ -101,7 +101,7 @@ def read_compose(
     warnings += [Text("compose-empty", names=unset)] if unset else []
     warnings += _set_variables(application, source, given, _provided(settings, name), present)
     warnings += placeholders.warnings(application.config, source.fields)
-    closed = gate.closed(source.text, application, records.read(settings.home, name))
+    closed = gate.closed(application, records.read(settings.home, name))
     application = application.model_copy(update={"closed": closed})
     added = sorted(given.keys() - declared.keys())
     hidden = _to_mask(application, _secrets(source, found, marked))

@@ -63,8 +63,6 @@ def read_store(
     file = read_compose(
         settings, source, given, choices, marked=marked, generate=generate, language=language
     )
-    if not origin:
-        file = file.with_closed("all")
     remarks = made.remarks
     if before and (not origin or origin.text_digest != text_digest(before.text)):
         remarks = [Text("store-replaces-edits", name=name), *remarks]

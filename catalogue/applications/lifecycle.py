@@ -3,6 +3,7 @@
 from typing import TYPE_CHECKING, Annotated
 
 from catalogue.disturbance import Disturbance
+from catalogue.flow_entries import PinnedFlag
 from catalogue.operation import Change, Cluster, ClusterSteps, Risk, operation, refusal
 from catalogue.parameters import Arg
 from clients.ssh.shell import Shell
@@ -61,10 +62,10 @@ def update_job(cluster: Cluster, name: Name) -> ClusterSteps:
 
 
 @operation("job publish", asks=True)
-def publish_job(cluster: Cluster, name: Name) -> ClusterSteps:
+def publish_job(cluster: Cluster, name: Name, *, keeps_page: PinnedFlag = False) -> ClusterSteps:
     """Open a closed Compose application to the household, once you have made your account in it."""
     from clients.ssh.compose import Runner  # noqa: PLC0415 - slow
-    from fleet.applications import layers  # noqa: PLC0415
+    from fleet.applications import gate, layers  # noqa: PLC0415
     from fleet.cluster import volumes  # noqa: PLC0415
 
     present = _record(cluster, name).present
@@ -77,16 +78,21 @@ def publish_job(cluster: Cluster, name: Name) -> ClusterSteps:
         return actor.result(name, "application-is-open")
     volume = volumes.read(cluster.settings).choose(name)
     runner = Runner(Shell(cluster.settings, cluster.machine(volume.machine)))
-    lines = [Text("gate-will-open", job=name), Text("gate-will-open-owner")]
+    # Repeating the step that has opened the ports must not open the page.
+    is_repeated = present.application.closed == "name" and (keeps_page or not has_started)
+    closed = "name" if is_repeated else gate.opened(present.application)
+    lines = [Text("gate-will-open-ports" if closed else "gate-will-open", job=name)]
+    lines.append(Text("gate-will-open-owner"))
     if runner.describe(volume.path).other_than(present):
         lines.append(Text("update-other-version", job=name))
     lost = runner.compare(volume.path, present.application).unmounted
-    opened = present.application.model_copy(update={"closed": ""})
+    opened = present.application.model_copy(update={"closed": closed})
     # Asked anew: the owner's account may be only seconds old.
     discards = layers.lost_by(runner.databases(name), present.application, opened)
-    actor = yield Change(paragraphs(lines), _losing(volume.machine, lost, discards))
-    actor.application(name).publish()
-    return actor.result(name, "application-opened")
+    pins = {"keeps_page": True} if closed else {}
+    actor = yield Change(paragraphs(lines), _losing(volume.machine, lost, discards), pins=pins)
+    actor.application(name).publish(closed)
+    return actor.result(name, "application-ports-opened" if closed else "application-opened")
 
 
 @operation(

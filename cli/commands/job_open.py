@@ -16,7 +16,10 @@ def open_in_browser(
     *,
     port: Annotated[
         str | None,
-        typer.Option(metavar="LABEL", help="The job's port, if not its web port."),
+        typer.Option(
+            metavar="LABEL",
+            help="The job's port, if not its web port; for an application, its number.",
+        ),
     ] = None,
     machine: Annotated[str | None, typer.Option(help="The instance on this machine.")] = None,
     local_port: Annotated[
@@ -31,7 +34,8 @@ def open_in_browser(
     """Open a job, or the UI of Nomad or Consul, in the browser.
 
     What this computer cannot reach directly, such as the laboratory and the two UIs, is forwarded
-    over SSH until Ctrl-C. The link to a closed application has its key.
+    over SSH until Ctrl-C, at a loopback address of its own. The link to a closed application has
+    its key.
     """
     import asyncio
 

@@ -1,6 +1,7 @@
 """Replace the runner and the mDNS announcer on members, over SSH.
 
-Running applications use the new runner from their next start.
+Running applications use the new runner from their next start, but closed ones get its firewall rule
+at once.
 """
 
 import asyncio
@@ -62,6 +63,8 @@ if systemctl --quiet is-active muster-job-names; then
 fi
 rm -f $mark
 )"""
+# The status stays that of the installation. A task that fails here sets its rule at its next start.
+_PROTECT = " && {{ echo {{}} | {runner} protect >/dev/null 2>&1 || true; }}"
 
 
 def install_script(folder: str, program: str) -> bytes:
@@ -124,6 +127,7 @@ async def _install(settings: Settings, machine: Machine) -> MusterError | None:
         write_known_hosts(settings, machine)
     # The exit status is the last script's, so an old announcer never blocks an application.
     script = b"\n".join([announcer_script(), install_script(RUNNER[-1], bundle.program())])
+    script += _PROTECT.format(runner=shlex.join(RUNNER)).encode()
     try:
         output = await asyncio.wait_for(ssh.run(settings, machine, "sh", script), _SECONDS)
     except (MusterError, TimeoutError) as error:

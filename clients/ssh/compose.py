@@ -9,6 +9,7 @@ from collections.abc import Callable, Collection, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from functools import partial
+from ipaddress import IPv4Address
 from typing import Annotated, Any
 
 from pydantic import Field, TypeAdapter
@@ -175,6 +176,11 @@ class Runner:
     def entrance(self, folder: str) -> str:
         """The secret path that lets a browser into a closed application; empty for an open one."""
         return self._ask("entrance", _Entrance, program=bundle.program(), folder=folder)
+
+    def address(self, name: str, service: str) -> str:
+        """Where the machine reaches a service's container. The runner is sent along."""
+        asked = {"name": name, "service": service}
+        return str(self._ask("address", IPv4Address, program=bundle.program(), **asked))
 
     def compare(self, folder: str, application: Application, release: str = "") -> Comparison:
         """What deploying would do to a volume. Only the `release` knows its images' volumes."""

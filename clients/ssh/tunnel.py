@@ -34,7 +34,7 @@ async def tunnel(settings: Settings, machine: Machine, *ports: int) -> AsyncIter
     Raises Unreachable, HostKeysChanged or VerificationFailed.
     """
     with _reserved([0] * len(ports)) as near:
-        async with _opened(settings, machine, near, [f"{_LOOPBACK}:{port}" for port in ports]):
+        async with _opened(settings, machine, _on_loopback(near, ports)):
             yield near
 
 
@@ -47,14 +47,21 @@ class Forward(NamedTuple):
 
 @asynccontextmanager
 async def forward(
-    settings: Settings, machine: Machine, host: str, port: int, local: int | None = None
+    settings: Settings,
+    machine: Machine,
+    host: str,
+    port: int,
+    local: int | None = None,
+    *,
+    at: str = _LOOPBACK,
 ) -> AsyncIterator[Forward]:
     """Forward a local port, by default a free one, to an address that the machine reaches.
 
+    The port is open only `at` this address.
     Raises InvalidRequest if the local port is taken, and the errors of `tunnel`.
     """
-    with _reserved([local or 0]) as near:
-        async with _opened(settings, machine, near, [f"[{host}]:{port}"]) as ssh:
+    with _reserved([local or 0], at) as near:
+        async with _opened(settings, machine, [f"{at}:{near[0]}:[{host}]:{port}"]) as ssh:
             yield Forward(near[0], ssh.exited.wait)
 
 
@@ -93,11 +100,11 @@ class _Ssh(asyncio.SubprocessProtocol):
 
 @asynccontextmanager
 async def _opened(
-    settings: Settings, machine: Machine, near: Sequence[int], far: Sequence[str]
+    settings: Settings, machine: Machine, forwards: Sequence[str]
 ) -> AsyncIterator[_Ssh]:
     # ssh runs the local command once all ports are open, and ends if it cannot open one of them.
     told = ("-o", "PermitLocalCommand=yes", "-o", "LocalCommand=echo ready")
-    command = await asyncio.to_thread(_command, settings, machine, near, far, *told)
+    command = await asyncio.to_thread(_command, settings, machine, forwards, *told)
     _, ssh = await asyncio.get_running_loop().subprocess_exec(
         _Ssh, *command, stdin=DEVNULL, stdout=PIPE, stderr=PIPE
     )
@@ -113,10 +120,10 @@ async def _opened(
 async def keep_open(settings: Settings, machine: Machine, *ports: int) -> list[int]:
     """Open a tunnel that outlives this process, until `close_kept` or until the connection is
     lost."""
-    far = [f"{_LOOPBACK}:{port}" for port in ports]
     environment = os.environ | {marked.TUNNEL_MARK: str(settings.home)}
     with _reserved([0] * len(ports)) as near, tempfile.TemporaryFile() as said:
-        command = await asyncio.to_thread(_command, settings, machine, near, far, "-f")
+        forwards = _on_loopback(near, ports)
+        command = await asyncio.to_thread(_command, settings, machine, forwards, "-f")
         # With `-f`, ssh goes on in the background once all ports are open.
         process = await asyncio.create_subprocess_exec(
             *command, stdin=DEVNULL, stdout=DEVNULL, stderr=said, env=environment
@@ -143,22 +150,22 @@ def close_kept(settings: Settings) -> None:
     marked.end(left, grace=_GRACE_SECONDS)
 
 
+def _on_loopback(near: Sequence[int], far: Sequence[int]) -> list[str]:
+    pairs = zip(near, far, strict=True)
+    return [f"{_LOOPBACK}:{here}:{_LOOPBACK}:{there}" for here, there in pairs]
+
+
 def _command(
-    settings: Settings, machine: Machine, near: Sequence[int], far: Sequence[str], *options: str
+    settings: Settings, machine: Machine, forwards: Sequence[str], *options: str
 ) -> list[str]:
     command = ssh_command(settings, machine)
-    forwards = [
-        part
-        for here, there in zip(near, far, strict=True)
-        for part in ("-L", f"{_LOOPBACK}:{here}:{there}")
-    ]
     return [
         command[0],
         "-N",
         "-o",
         "ExitOnForwardFailure=yes",
         *options,
-        *forwards,
+        *(part for each in forwards for part in ("-L", each)),
         *command[1:],
     ]
 
@@ -199,7 +206,7 @@ async def _until_open(ssh: _Ssh, settings: Settings, machine: Machine) -> None:
 
 
 @contextmanager
-def _reserved(ports: Sequence[int]) -> Iterator[list[int]]:
+def _reserved(ports: Sequence[int], at: str = _LOOPBACK) -> Iterator[list[int]]:
     """Hold these local ports for ssh, which binds them only after its login; 0 is any free port.
 
     Linux gives a bound port to nobody who asks for a free one. ssh can still listen on it, because
@@ -210,7 +217,7 @@ def _reserved(ports: Sequence[int]) -> Iterator[list[int]]:
         for holder, port in zip(held, ports, strict=True):
             holder.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
             try:
-                holder.bind((_LOOPBACK, port))
+                holder.bind((at, port))
             except OSError as error:
                 cause = os.strerror(error.errno or 0)
                 raise InvalidRequest(f"The local port {port} cannot be opened: {cause}.") from None

@@ -1,36 +1,38 @@
 """Which applications are closed to the network, and until when. Pure.
 
-Whoever first opens an application without an owner becomes its administrator. So it starts closed,
-and only `job publish` opens it.
+Whoever first opens an application without an owner becomes its administrator. So every new one
+starts closed, and only `job publish` opens it.
 """
 
+from posixpath import basename
+
 from fleet.applications.compose.application import Application, Closed
-from fleet.applications.compose.placeholders import has_example_password
-from fleet.applications.compose.release import LIKELY_WEB_PORT, web_port
+from fleet.applications.compose.image_names import repository
+from fleet.applications.compose.release import web_port
 from fleet.applications.records import Record
 
 
-def closed(text: str, application: Application, record: Record | None) -> Closed:
-    """What is closed in this version of a Compose file. An update opens nothing."""
-    deployed = record.present.application if record else None
-    was_in_store = f"muster.{LIKELY_WEB_PORT}" in text  # the owner may have edited it since
-    if (was_in_store and not record) or _starts_with_example(application, record):
-        return "all"
-    if deployed and deployed.closed:
-        return deployed.closed
-    was_published = deployed is not None and has_private_page(deployed)
-    return "name" if has_private_page(application) and not was_published else ""
+def closed(application: Application, record: Record | None) -> Closed:
+    """What is closed in this version of a Compose file. An update opens nothing.
 
-
-def _starts_with_example(application: Application, record: Record | None) -> bool:
-    """Whether an example password first appears before the application was ever healthy.
-
-    That includes an owner who adds it to fix a failed first deployment.
+    A file that shares no program with the deployed one is a new application under an old name.
     """
-    if record and (record.present.was_healthy or record.way_back):
-        return False
-    had_one = record and has_example_password(record.present.application.config)
-    return has_example_password(application.config) and not had_one
+    if not (record and _programs(application) & _programs(record.present.application)):
+        return "all"
+    deployed = record.present.application
+    if deployed.closed:
+        return deployed.closed
+    return "name" if has_private_page(application) and not has_private_page(deployed) else ""
+
+
+def opened(application: Application) -> Closed:
+    """What stays closed after `job publish`.
+
+    An owner may want the ports, but not the page that the file keeps on loopback.
+    """
+    has_public_port = any(not each.is_loopback for each in application.ports)
+    is_first_step = application.closed == "all" and has_public_port
+    return "name" if is_first_step and has_private_page(application) else ""
 
 
 def has_private_page(application: Application) -> bool:
@@ -38,3 +40,8 @@ def has_private_page(application: Application) -> bool:
     web = web_port(application)
     ports = [x for x in application.ports if (x.service, x.target) == web and x.protocol == "tcp"]
     return bool(ports) and all(each.is_loopback for each in ports)
+
+
+def _programs(application: Application) -> set[str]:
+    """Its images' names, whoever has built them."""
+    return {basename(repository(each)) for each in application.images.values()}

@@ -7,7 +7,7 @@ from typing import Literal
 
 from pydantic import Field
 
-from fleet.applications.compose import left_out
+from fleet.applications.compose import confinement, left_out
 from fleet.applications.compose.application import Application, Closed, Port
 from fleet.applications.compose.privileges import exposures, mounts, privileges
 from fleet.applications.compose.release import url_of, web_port
@@ -61,6 +61,8 @@ class Summary(Frozen):
     left_out: Sequence[str] = Field(default=(), exclude_if=not_)
     """The mounts in its volume that backups leave out."""
     closed: Closed = Field(default="", exclude_if=not_)
+    detached: Sequence[str] = Field(default=(), exclude_if=not_)
+    """The services that get a private network instead of theirs while it is closed."""
 
     def rows(self, language: str) -> list[tuple[str, list[str]]]:
         """Labels and their lines. The privileges come first, since a long preview is cut off."""
@@ -100,10 +102,10 @@ class Summary(Frozen):
         if not self.closed:
             return
         yield Text("gate-closed-ports" if self.closed == "all" else "gate-closed-name")
-        if self.closed == "all" and any(not each.target for each in self.ports):
-            yield Text("gate-own-network")
-        if self.web:
-            yield Text("gate-enter", job=self.job)
+        if self.detached:
+            yield Text("gate-own-network", services=", ".join(self.detached))
+        if self.web or any(each.protocol == "tcp" for each in self.ports):
+            yield Text("gate-enter" if self.web else "gate-enter-port", job=self.job)
         yield Text("gate-publish", job=self.job)
 
     def _with_owners(self, path: str, language: str) -> str:
@@ -125,6 +127,7 @@ def summary_of(application: Application, known: Sequence[KnownFolder] = ()) -> S
     paths = sorted({each.source for each in mounted if each.is_owners_path})
     skipped = left_out.of(application.config)
     saved = {x.source.replace("$$", "$") for x in mounted if x.is_backed_up} - {*skipped}
+    is_confined = application.closed == "all"
     return Summary(
         job=application.name,
         images=application.images,
@@ -138,6 +141,7 @@ def summary_of(application: Application, known: Sequence[KnownFolder] = ()) -> S
         files=list(application.files),
         web=web_of(application),
         closed=application.closed,
+        detached=[*confinement.outsiders(application.config)] if is_confined else (),
         writable=sorted(
             {x.source for x in mounted if x.is_writable and (x.is_joined or not x.is_backed_up)}
         ),

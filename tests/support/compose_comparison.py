@@ -116,7 +116,10 @@ class Muster(Side):
 
     def deploy(self, case: Case) -> None:
         file = str(self.folder / case.name / "compose.yaml")
-        self.lab.muster("job", "deploy", file, f"--on={self.machine}", "--memory=128", "--yes")
+        options = (f"--on={self.machine}", "--memory=128", "--yes")
+        # An edit that replaces the only image makes a new application too.
+        if "muster job publish" in self.lab.muster("job", "deploy", file, *options):
+            self.lab.muster("job", "publish", case.name, "--yes")
 
     def restart(self, case: Case) -> None:
         self.lab.muster("job", "restart", case.name, "--yes")

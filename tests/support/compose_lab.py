@@ -5,8 +5,10 @@ import shlex
 from dataclasses import dataclass
 from pathlib import Path
 
+from clients.ssh.compose import Runner
+from clients.ssh.shell import Shell
 from fleet.backups.repository import is_configured
-from fleet.cluster import credentials
+from fleet.cluster import credentials, volumes
 from fleet.cluster.servers import is_server
 from fleet.home import todo
 from fleet.home.pki.authority import authority_of
@@ -98,12 +100,25 @@ class ComposeLab:
         return ask_mdns(lab_names(settings.home).netns, source, f"{name}.local", seconds=3)
 
     def fetch(self, name: str) -> str:
-        """The page at https://NAME.local, for a device that trusts only the browser CA."""
+        """The page at https://NAME.local, for the owner's device, which trusts only the browser CA.
+
+        It follows the owner's link, so the application may be closed.
+        """
         (address,) = wait_for(f"{name}.local", lambda: self.resolve(name))
         ca = authority_of(self.stand.settings).browser_certificate.read_text()
         curl = "curl -fsS --retry 8 --retry-all-errors --noproxy '*' --cacert /run/ca"
-        url = f"--resolve {name}.local:443:{address} https://{name}.local"
+        url = f"--resolve {name}.local:443:{address} -L -b '' {self.owners_link(name)}"
         return self.shell(f"echo '{ca}' >/run/ca; {curl} {url}", self.server)
+
+    def owners_link(self, name: str) -> str:
+        volume = volumes.read(self.stand.settings).choose(name)
+        runner = Runner(Shell(self.stand.settings, self.stand.machine(volume.machine)))
+        return f"https://{name}.local{runner.entrance(volume.path)}/"
+
+    def publish(self, name: str) -> None:
+        """Also back it up, so that a restore brings it back open."""
+        self.muster("job", "publish", name, "--yes")
+        self.muster("volume", "backup", name, "--yes")
 
     def containers(self, name: str, machine: str = "") -> list[str]:
         """The services of an application whose containers run."""

@@ -37,8 +37,13 @@ def plain_url(application: Application, address: str) -> str:
     ]
     if application.services[web[0]].get("network_mode") == "host":
         found = [(address, web[1])]
-    scheme = "https" if web[1] in _TLS_PORTS else "http"
-    return next((f"{scheme}://{f'[{at}]' if ':' in at else at}:{port}" for at, port in found), "")
+    places = (f"{f'[{at}]' if ':' in at else at}:{port}" for at, port in found)
+    return next((f"{scheme(web[1])}://{each}" for each in places), "")
+
+
+def scheme(port: int) -> str:
+    """What a container's port probably speaks."""
+    return "https" if port in _TLS_PORTS else "http"
 
 
 def substitutes(name: str) -> dict[int, int]:

@@ -1,31 +1,50 @@
-"""Keep the containers of a closed application off the home network. Pure."""
+"""Put the containers of a closed application where its firewall rule covers them. Pure.
 
+The runner's firewall.py guards the application's own bridges. Other networks, and the proxy that
+Docker runs for each published port, would bypass it.
+"""
+
+from collections.abc import Iterator, Mapping
 from typing import Any
 
 NETWORK = "muster-closed"
-"""The bridge for the services that have no other. The runner's project.py knows this name."""
-_MACHINES_MODES = {"host", "bridge", "default"}
-_LAN_DRIVERS = {"macvlan", "ipvlan"}
+"""The bridge that stands in for other networks. The runner's project.py knows this name."""
+_ISOLATED = "muster-isolated"
 _DNS = "53"
 
 
-def confine(compose: Any, web: tuple[str, int] | None) -> None:
+def confine(compose: Any) -> None:
     """Change a Compose file, so that only its own machine can reach its services."""
-    if web and (page := compose["services"][web[0]]).get("network_mode") == "host":
-        page["ports"] = [{"published": str(web[1]), "target": web[1]}]  # for `job open`
-    networks = compose.setdefault("networks", {})
-    on_lan = {name for name, x in networks.items() if (x or {}).get("driver") in _LAN_DRIVERS}
-    for service in compose["services"].values():
+    networks, services = compose.setdefault("networks", {}), compose["services"]
+    for name in list(outsiders(compose)):
+        service = services[name]
+        # A foreign container may be a VPN, without which this one must not reach the internet.
+        if service.pop("network_mode", "").startswith("container:"):
+            service["networks"], networks[_ISOLATED] = {_ISOLATED: None}, {"internal": True}
+        else:
+            own = {n: x for n, x in service.get("networks", {}).items() if is_bridge(networks[n])}
+            service["networks"], networks[NETWORK] = own | {NETWORK: None}, {}
+    compose["networks"] = {name: each for name, each in networks.items() if is_bridge(each)}
+    for service in services.values():
         if "ports" in service:
             service["ports"] = _on_loopback(service["ports"])
-        if service.get("network_mode") in _MACHINES_MODES:
-            del service["network_mode"]
-        elif not on_lan & service.get("networks", {}).keys():
-            continue
-        others = {name: x for name, x in service.get("networks", {}).items() if name not in on_lan}
-        service["networks"], networks[NETWORK] = others | {NETWORK: None}, {}
-    for name in on_lan:
-        del networks[name]
+
+
+def outsiders(compose: Mapping[str, Any]) -> Iterator[str]:
+    """The services that use any other network than the application's own bridges."""
+    services, networks = compose["services"], compose.get("networks", {})
+    inside = {"", "none", *(f"service:{name}" for name in services)}
+    inside |= {f"container:{each.get('container_name')}" for each in services.values()}
+    for name, service in services.items():
+        is_on_own = all(is_bridge(networks.get(each)) for each in service.get("networks", ()))
+        if not is_on_own or service.get("network_mode", "") not in inside:
+            yield name
+
+
+def is_bridge(network: Mapping[str, Any] | None) -> bool:
+    """Whether it is a bridge of the application's own."""
+    network = network or {}
+    return not network.get("external") and network.get("driver", "bridge") == "bridge"
 
 
 def _on_loopback(ports: list[dict[str, Any]]) -> list[dict[str, Any]]:

@@ -108,10 +108,6 @@ def fill(config: Mapping[str, Any], values: Mapping[Setting, str]) -> None:
             holder[at] = new.replace("$", "$$")
 
 
-def has_example_password(config: Mapping[str, Any]) -> bool:
-    return any(value and kind_of(key, value) == "secret" for _, _, key, value in _places(config))
-
-
 def warnings(config: Mapping[str, Any], fields: Mapping[str, Setting]) -> Iterator[Text]:
     """One for each placeholder that a container would get. None shows a secret."""
     for _, _, key, value in _places(config):

@@ -63,7 +63,8 @@ def outside_paths(application: Application) -> list[str]:
 def bridges(application: Application) -> dict[str, Any]:
     """The application's own networks, by the names of their devices on the machine."""
     networks = application.config.get("networks", {}).items()
-    return {_bridge(f"{application.name}/{n}"): x or {} for n, x in networks if _is_bridge(x or {})}
+    own = ((name, each) for name, each in networks if confinement.is_bridge(each))
+    return {_bridge(f"{application.name}/{name}"): each or {} for name, each in own}
 
 
 def pinned(image: str, digest: str) -> str:
@@ -78,7 +79,7 @@ def release_of(
     services = compose["services"]
     servers = [name for name, service in services.items() if _is_server(service)]
     if application.closed == "all":
-        confinement.confine(compose, web_port(application))
+        confinement.confine(compose)
     for service in services.values():
         _supervise(service, pins[service["image"]], keeps_name=application.is_root)
     own = _bind_volumes(compose, declared)
@@ -213,15 +214,11 @@ def _folder(name: str, volume: Mapping[str, Any]) -> str | None:
 
 def _own_network(identity: str, network: dict[str, Any]) -> dict[str, Any]:
     """The resolver's and the gateway's firewall rules match bridges that are called `docker*`."""
-    if _is_bridge(network):
+    if confinement.is_bridge(network):
         network.pop("name", None)
         options = network.setdefault("driver_opts", {})
         options["com.docker.network.bridge.name"] = _bridge(identity)
     return network
-
-
-def _is_bridge(network: Mapping[str, Any]) -> bool:
-    return not network.get("external") and network.get("driver", "bridge") == "bridge"
 
 
 def _bridge(identity: str) -> str:

@@ -24,7 +24,7 @@ from clients.ssh.shell import Shell
 from fleet.applications import activity, adoption, job_secrets, records, versions
 from fleet.applications.basis import lock_path
 from fleet.applications.compose import left_out
-from fleet.applications.compose.application import Application
+from fleet.applications.compose.application import Application, Closed
 from fleet.applications.compose.release import release_of
 from fleet.applications.description import Description
 from fleet.applications.job import job_of
@@ -140,9 +140,10 @@ class Lifecycle:
         with self._locked():
             self.deploy(self._record().present.file, newer)
 
-    def publish(self) -> None:
+    def publish(self, closed: Closed) -> None:
+        """Open all but what stays `closed`."""
         with self._locked():
-            self.deploy(self._record().present.file.with_closed(""))
+            self.deploy(self._record().present.file.with_closed(closed))
 
     def go_back(self) -> None:
         """Restore the backup from before the last change, which pins the images of that time."""

@@ -107,6 +107,7 @@ def test_each_machine_gets_an_application(lab: ComposeLab, tmp_path: Path) -> No
         lab.muster(
             "job", "deploy", str(file), f"--name={name}", f"--on={machine}", "--yes", *values
         )
+        lab.publish(name)
 
 
 def test_records_are_written_around_a_backup(lab: ComposeLab) -> None:

@@ -128,6 +128,7 @@ def test_the_link_leads_to_an_application_with_a_backup(home: Home) -> None:
         steps.back_up_to_the_disk(page)
         home.kit = steps.download_kit(page, home.settings.home.parent)
         steps.deploy_application(page, _NOTES, "notes")
+        home.pc.shell("muster job publish notes --yes")
         home.note = note_on(home.pc)
         steps.back_up_now(page)
 

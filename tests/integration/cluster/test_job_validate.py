@@ -102,6 +102,7 @@ def test_the_summary_covers_the_files_beside_it(encoding: str, newline: str) -> 
         },
         "writable": ["/mnt/films"],
         "reaches": {},
+        "closed": "all",
         "warnings": [
             "./web.ini was not given with the Compose file, so it starts as an empty folder.",
             "These variables have no value, and stay empty: LEAK. Write a literal $ as $$.",
@@ -243,7 +244,7 @@ PHOTOS = CONSOLE + "  web: {image: photos, ports: ['2283:2283']}\n"
 
 def test_the_summary_names_the_port_behind_the_address() -> None:
     shown = job("validate", "-", text=PHOTOS)
-    assert "Address: https://photos.local → web:2283, open to your network\n" in shown
+    assert "Address: https://photos.local → web:2283, only for you\n" in shown
     assert "admin:8080, only for you" in job("validate", "-", text=CONSOLE)
 
 

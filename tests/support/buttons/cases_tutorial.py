@@ -59,7 +59,7 @@ def tutorial_3_set_up_backups(owner: Owner) -> None:
     assert read_kit(download.value.path()).password not in page.content() + owner.laptop.output()
 
 
-@case("flow_deploy_expert", uses=["first"], stage=0)
+@case("flow_deploy_expert", "publish_job", uses=["first"], stage=0)
 def tutorial_4_deploy_the_guestbook(owner: Owner) -> None:
     page, [client] = owner.page, owner.laptop.clients
     owner.visit("applications")
@@ -71,10 +71,13 @@ def tutorial_4_deploy_the_guestbook(owner: Owner) -> None:
     take_screenshot(page, "tutorial-4-plan")
     with owner.pressing("flow_deploy_expert"):
         press(page, "Deploy")
-    owner.verify("flow_deploy_expert", lambda: "<h1>Guestbook" in entries(owner, client))
+    owner.verify("flow_deploy_expert", lambda: "not open" in entries(owner, client))
     press(page, "Open application")
     await_state(owner, "Running")
     take_screenshot(page, "tutorial-4")
+    with owner.pressing("publish_job"):
+        press(page, "Open to the household")
+    owner.verify("publish_job", lambda: "<h1>Guestbook" in entries(owner, client))
 
 
 @case("backup_volume_as_is", uses=["first"], stage=0)

@@ -140,6 +140,7 @@ def set_up_home_assistant(house: House) -> None:
     assert refused.returncode
     assert "--force" in refused.stderr, refused.stderr
     assert "take Muster's keys" in " ".join(house.muster(*deploy, "--force").split())
+    _publish(house, "home")
     run_in_namespace(stand.netns, partial(onboard, _resolve(house, "home", NAME)))
     house.muster("job", "exec", "home", "--", "test", "-c", "/dev/ttyUSB0")
 
@@ -171,6 +172,7 @@ def deploy_filter(house: House, machine: str = NAME) -> None:
     remove(house, "filter")
     upstream = f"--set=UPSTREAM={house.laptop.stand.subnet.gateway}#5335"
     house.muster(*_deployment(house, "filter", FILTER, machine), upstream)
+    _publish(house, "filter")
 
 
 def ask_filter(house: House, machine: str = NAME) -> None:
@@ -195,6 +197,7 @@ def ask_filter(house: House, machine: str = NAME) -> None:
 def deploy_films(house: House, machine: str = KEEPER) -> None:
     remove(house, "films")
     house.muster(*_deployment(house, "films", FILMS, machine), *_FIELDS, "--set=MEDIA_PATH=./media")
+    _publish(house, "films")
 
 
 def bring_film(house: House, size: int = 1_000_000_000) -> None:
@@ -314,6 +317,7 @@ def deploy_with_data(house: House) -> None:
     photo = secrets.token_hex(2_000_000)
     deploy = _deployment(house, "album", FILMS | {"media/2026/photo": photo}, KEEPER)
     house.muster(*deploy, *_FIELDS, "--set=MEDIA_PATH=./media", "--set=PORT=8097")
+    _publish(house, "album")
     assert photo.encode() == _read(house, "album", KEEPER, "2026/photo")
     remove(house, "album")
 
@@ -329,6 +333,7 @@ def share_folder(house: House) -> None:
     scan("printf paid >/scans/bill")
     shared = (f"--set=MEDIA_PATH={_SHARED}", f"--back-up={_SHARED}", "--set=PORT=8098")
     house.muster(*_deployment(house, "archive", FILMS, KEEPER), *_FIELDS, *shared)
+    _publish(house, "archive")
     house.muster("volume", "backup", "archive", "--yes")
     scan("printf spoilt >/scans/bill")
     assert b"spoilt" == _read(house, "archive", KEEPER, "bill")
@@ -351,6 +356,10 @@ def _deployment(house: House, name: str, files: Mapping[str, str], machine: str)
         (folder / path).parent.mkdir(parents=True, exist_ok=True)
         (folder / path).write_text(text)
     return ["job", "deploy", f"{name}/compose.yaml", f"--on={machine}", "--yes"]
+
+
+def _publish(house: House, name: str) -> None:
+    house.muster("job", "publish", name, "--yes")
 
 
 def _typed(house: House, *arguments: str) -> list[str]:

@@ -140,9 +140,12 @@ def _deploy(house: House, name: str, machine: str, port: int, edition: int) -> N
     else:
         seen.write_text(APPLICATION)
     with no_downtime(house, but=[name]):
-        house.muster(
+        said = house.muster(
             "job", "deploy", str(file), f"--on={machine}", "--memory=128", "--yes", *values
         )
+        if "muster job publish" in " ".join(said.split()):  # an early release starts it open
+            house.muster("job", "publish", name, "--yes")
+            house.muster("volume", "backup", name, "--yes")  # or a restore would close it
 
 
 def move_volume(house: House, name: str, machine: str) -> None:

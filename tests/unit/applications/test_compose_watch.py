@@ -10,6 +10,7 @@ from types import SimpleNamespace
 import container
 import detour
 import engine
+import firewall
 import front
 import project
 import pytest
@@ -33,12 +34,14 @@ class FakeDocker(project.Project):
         self.folder, self.now, self.states, self.starts = folder, 0, {}, []
         self.exits, self.blocked, self.removals = {}, set(), 0
         self.checks, self.paused = {}, set()
+        self.closed, self.has_rule, self.can_set_rule = "", False, True
 
     def run_task(self, *, has_booted=False, **services):
         if services:
             config = {"services": {name: {"image": "a", **x} for name, x in services.items()}}
             pins = {each["image"]: "a" for each in config["services"].values()}
-            text = release_of(Application(name="shop", config=config), pins, {"a": []})
+            application = Application(name="shop", config=config, closed=self.closed)
+            text = release_of(application, pins, {"a": []})
             (self.folder / "release.json").write_text(text)
         self.starts = []
         self.watch = watch.Watch(self, self.folder, self.folder, has_booted=has_booted)
@@ -52,7 +55,13 @@ class FakeDocker(project.Project):
         self.rows = {row["task"]: row for row in rows}
         return {row["task"]: row["health"] for row in rows}
 
+    def set_rule(self, _, release):
+        if not self.can_set_rule:
+            raise engine.Failed("iptables is broken")
+        self.has_rule = bool(release.get("closed"))
+
     def start(self, name):
+        assert self.has_rule == bool(self.closed)
         self.starts.append(name)
         runs = name not in self.exits
         self.states[name] = {"Status": "running" if runs else "exited", "Running": runs}
@@ -112,7 +121,25 @@ def docker(tmp_path, monkeypatch):
     monkeypatch.setattr(engine, "call", lambda line: fake.start(line.split("/")[2]))
     for name in "pull", "output", "memory":
         monkeypatch.setattr(engine, name, lambda *_: [])
+    monkeypatch.setattr(firewall, "close", fake.set_rule)
+    monkeypatch.setattr(firewall, "reopen", lambda _: setattr(fake, "has_rule", False))
     return fake
+
+
+def test_a_closed_application_runs_only_while_its_firewall_rule_is_set(docker):
+    docker.closed, docker.can_set_rule = "all", False
+    docker.run_task(web={})
+    assert ({"muster": "unhealthy"}, []) == (docker.after(30), docker.starts)
+    assert "cannot start it: iptables is broken" == docker.rows["muster"]["problem"]
+    docker.can_set_rule = True
+    assert {"web": "healthy"} == docker.after(70)
+    docker.has_rule = False  # the machine's firewall was reloaded
+    assert ({"web": "healthy"}, True) == (docker.after(12), docker.has_rule)
+    docker.has_rule = docker.can_set_rule = False
+    assert {"muster": "unhealthy"} == docker.after(12)
+    assert not docker.states["web"]["Running"]
+    docker.can_set_rule = True
+    assert {"web": "healthy"} == docker.after(70)
 
 
 def test_a_crash_loop_is_reported_late_and_never_interrupts_a_slow_database(docker):

@@ -5,10 +5,8 @@ link gives a browser the cookie that it asks for.
 """
 
 import hashlib
-import subprocess
 from pathlib import Path
 
-from engine import Failed
 from layout import load
 
 ADDRESS = "127.0.0.1:10801"
@@ -41,12 +39,6 @@ _SERVER = r"""server {{
     }}
 }}
 """  # noqa: E501
-# Before Docker 28, a neighbour with a route to a container, or to 127.0.0.1, reaches its ports.
-_FROM_OUTSIDE = ("FORWARD", "!", "-i", "docker-+", "-o", "docker-+", "-m", "conntrack")
-_DETOURS = (
-    ("--ctstate", "NEW", "-m", "conntrack", "!", "--ctstate", "DNAT"),
-    ("--ctstate", "NEW", "--ctorigdst", "127.0.0.0/8"),
-)
 
 
 def key_of(certificate: bytes) -> str:
@@ -70,21 +62,3 @@ def server(name: str, key: str, forward: str, streaming: str) -> str:
         "seconds": _COOKIE_SECONDS,
     }
     return _SERVER.format(**fixed, name=name, key=key, forward=forward, streaming=streaming)
-
-
-def block_detours() -> None:
-    """Let other computers reach applications only on the machine's own ports. Raises Failed."""
-    for detour in _DETOURS:
-        rule = (*_FROM_OUTSIDE, *detour, "-j", "DROP")
-        if _iptables("--check", *rule) and (error := _iptables("--insert", *rule)):
-            raise Failed(f"iptables cannot close its ports: {error}")
-
-
-def _iptables(*arguments: str) -> str:
-    """Run iptables on the table `mangle`; return its error message, or "" on success.
-
-    The table `filter` would not do, because Docker puts its own rules first there.
-    """
-    command = ["iptables", "--wait", "--table=mangle", *arguments]
-    done = subprocess.run(command, capture_output=True, errors="replace", check=False)
-    return (done.stderr.strip() or "it failed") if done.returncode else ""

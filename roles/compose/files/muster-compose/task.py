@@ -13,11 +13,13 @@ from socketserver import ThreadingTCPServer
 from threading import Thread
 from typing import Any
 
+import firewall
 import front
 import own_log
 from engine import Failed
+from layout import load
 from project import Project
-from watch import Watch
+from watch import Watch, address_of
 
 _TASK = "muster"  # as in fleet/applications/job.py
 
@@ -27,7 +29,7 @@ def run(name: str) -> None:
     own_log.keep(shared / "logs", _TASK)
     for number in (signal.SIGINT, signal.SIGTERM):
         signal.signal(number, lambda *_: sys.exit())
-    volumes = _nomad_settings()["client"]["host_volume"]
+    volumes = _volumes()
     folder = Path(volumes[name]["path"]).resolve()
     _lock(name, fcntl.LOCK_EX)
     # A backup finds the containers of an allocation by this file.
@@ -62,9 +64,26 @@ def remove(name: str) -> None:
         Project(name).remove()
 
 
+def protect() -> None:
+    """Set the firewall rules of the running applications, whose tasks may be an earlier runner."""
+    for name, volume in _volumes().items():
+        if (front.RUN / f"{name}.address").exists():
+            firewall.close(name, load(Path(volume["path"], "release.json")))
+
+
+def address(name: str, service: str) -> str:
+    """The address of a service's container, as its machine reaches it."""
+    for each in Project(name).containers():
+        is_wanted = each["Config"]["Labels"]["com.docker.compose.service"] == service
+        if is_wanted and each["State"]["Running"]:
+            return address_of(each) or "127.0.0.1"
+    raise Failed(f"{service} of {name} does not run")
+
+
 def _stop(project: Project) -> None:
     front.withdraw(project.name)
     project.stop()
+    firewall.reopen(project.name)
 
 
 def _answer_checks(watch: Watch) -> None:
@@ -79,6 +98,10 @@ def _answer_checks(watch: Watch) -> None:
     ThreadingTCPServer.allow_reuse_address = ThreadingTCPServer.daemon_threads = True
     address = ("127.0.0.1", int(os.environ["NOMAD_PORT_muster_health"]))  # noqa: SIM112
     Thread(target=ThreadingTCPServer(address, Check).serve_forever, daemon=True).start()
+
+
+def _volumes() -> Any:
+    return _nomad_settings()["client"]["host_volume"]
 
 
 def _nomad_settings() -> Any:

@@ -12,6 +12,7 @@ from threading import Thread
 from typing import Any
 
 import engine
+import firewall
 import front
 import gate
 import layers
@@ -35,6 +36,7 @@ _START_SECONDS = 1200
 _HELD_SECONDS = 10
 _EAGER_SECONDS = 30
 _REPORT_SECONDS = 20
+_FIREWALL_SECONDS = 10
 # A smaller change of a container's memory is not worth a write, which wears an old SSD.
 _MEMORY_TOLERANCE = 0.03
 
@@ -64,6 +66,7 @@ class Watch:
         self._failures, self._due, self._is_held = 0, 0.0, False
         self._reported, self._memory, self._sampled = "", list[int](), 0.0
         self.has_failed, self._is_starting, self.is_only_slow = False, True, True
+        self._firewall_due = 0.0
 
     @property
     def interval(self) -> float:
@@ -79,6 +82,7 @@ class Watch:
         try:
             front.announce(self._project.name, address)
             if self._stopped is not None:
+                self._keep_closed()
                 self._observe(self._stopped, is_up=is_up)
                 self._serve(address)
             if self._should_start():
@@ -98,6 +102,20 @@ class Watch:
             self._report(error)
             if is_up:
                 self._project.remember(release=self._digest, finished=self._finished())
+
+    def _keep_closed(self) -> None:
+        """Restore the rules, which a reload of the machine's firewall deletes, or else stop."""
+        if time.monotonic() < self._firewall_due:
+            return
+        try:
+            firewall.close(self._project.name, self.release)
+        except Failed as error:
+            self._error = str(error)
+            self._project.stop()
+            self._stopped, self._is_up, self._has_booted = None, False, False
+            self._containers, self._since = {}, time.time()
+            raise
+        self._firewall_due = time.monotonic() + _FIREWALL_SECONDS
 
     @property
     def _has_run(self) -> bool:
@@ -131,8 +149,8 @@ class Watch:
         """Return the services that need no start: like Docker, a boot repeats no finished one."""
         project, services = self._project, self.release["compose"]["services"]
         project.stop()
-        if self._closed:
-            gate.block_detours()
+        firewall.reopen(project.name)
+        firewall.close(project.name, self.release)
         for service in services.values():
             engine.pull(service["image"], service.get("platform", ""), print)
         Layout(self._folder, self.release).apply(cache(lambda name: user_of(self.release, name)))
@@ -197,12 +215,12 @@ class Watch:
         }
         if not (web := running.get(service)):
             return
-        guess = Target(service, port, _address(web.details) or "127.0.0.1")
+        guess = Target(service, port, address_of(web.details) or "127.0.0.1")
         # On the machine's own network, another program could have such a port.
         others = [
             each._replace(host=host)
             for each in candidates(self.release)
-            if each.service in running and (host := _address(running[each.service].details))
+            if each.service in running and (host := address_of(running[each.service].details))
         ]
         target = self._detour.choose(guess, others)
         led_to = {"service": target.service, "port": target.port, "guess": port}
@@ -287,7 +305,7 @@ def _is_close(memory: int, other: int) -> bool:
     return math.isclose(memory, other, rel_tol=_MEMORY_TOLERANCE, abs_tol=1 << 20)
 
 
-def _address(details: Any) -> str:
+def address_of(details: Any) -> str:
     networks = details["NetworkSettings"]["Networks"].values()
     return next(filter(None, (each["IPAddress"] for each in networks)), "")
 

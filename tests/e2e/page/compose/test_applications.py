@@ -113,6 +113,7 @@ def refusal(text: str) -> pytest.RaisesExc[AssertionError]:
 def test_one_command_enables_docker_and_serves_the_name(lab: ComposeLab) -> None:
     output = deploy_shop(lab)
     assert re.search(r"Pulling busybox: \d+ of \d+ MB.*https://shop.local", output)
+    lab.publish("shop")
     assert "open" == lab.fetch("shop")
     assert "@sha256:" in lab.shell("docker inspect -f '{{.Config.Image}}' muster-shop-web-1")
     before = lab.shell("docker ps --quiet")
@@ -391,6 +392,7 @@ def test_miniflux_is_pasted_and_approved(lab: ComposeLab, page: Page) -> None:
     expect(row(page, "db")).to_contain_text(re.compile("[Hh]ealthy"))
     assert "Miniflux" in lab.fetch("miniflux")
     take_screenshot(page, "views/application")
+    lab.publish("miniflux")
 
 
 def test_miniflux_is_restored_elsewhere_under_its_name(lab: ComposeLab, tmp_path: Path) -> None:

@@ -1,9 +1,10 @@
-"""A store's application is closed to a second machine until its button opens it.
+"""A new application is closed to a second machine until its owner opens it.
 
 The tests are steps. With `MUSTER_TEST_STAND=<home>`, they use the `up --lab 2` in that home.
 """
 
 import json
+from contextlib import suppress
 
 import httpx
 import pytest
@@ -50,7 +51,25 @@ services:
     volumes: ["/DATA/AppData/$AppID:/data"]
 x-casaos: {{port_map: "8080"}}
 """
+PASTED = f"""\
+services:
+  web:
+    image: busybox
+    init: true
+    command: {SERVE}
+    ports: ["8420:8080", "8421:9001"]
+    volumes: [./data:/data]
+    labels: {{muster.web_port: "8080"}}
+"""
+OUTSIDE = """\
+services:
+  web: {image: busybox, init: true, command: httpd -f -p 8080 -h /etc, ports: ["8430:8080"]}
+networks:
+  default: {name: shared, external: true}
+"""
 CLOSED = {"name": "403", "8410": "000", "8411": "000", "6379": "000"}
+UNREACHABLE = {"name": "403", "8420": "000", "8421": "000", "route": "000"}
+VERBS = ("open", "publish")
 
 
 @pytest.fixture(scope="module")
@@ -69,6 +88,14 @@ def lab(stand):
     return lab
 
 
+def await_health(lab, name):
+    def is_healthy():
+        with suppress(AssertionError):  # the cluster's only server may be starting
+            return "web: healthy" in lab.muster("job", "status", name)
+
+    wait_for("its job", is_healthy, SECONDS)
+
+
 def holder(lab, name):
     return volumes.read(lab.stand.settings).choose(name).machine
 
@@ -85,6 +112,17 @@ def doors(lab, name="diary", ports=("8410", "8411", "6379")):
     script = [f"status --resolve {name}.local:443:{address} https://{name}.local"]
     script += [f"status http://{address}:{port}" for port in ports]
     return dict(zip(("name", *ports), from_neighbour(lab, name, "; ".join(script)), strict=True))
+
+
+def ways(lab):
+    """The HTTP status of the pasted application by name, by port, and by routes to its machine."""
+    address = lab.address(machine := holder(lab, "pasted"))
+    inspect = "docker inspect -f '{{range .NetworkSettings.Networks}}{{.IPAddress}}{{end}}'"
+    inner = lab.shell(f"{inspect} muster-pasted-web-1", machine)
+    script = f"""ip route add {inner} via {address}; status http://{inner}:8080
+    ip route del {inner}"""
+    (route,) = from_neighbour(lab, "pasted", script)
+    return doors(lab, "pasted", ("8420", "8421")) | {"route": route}
 
 
 def owners_link(page, name):
@@ -116,6 +154,68 @@ def lets_only_the_owner_in(lab, page, name):
     return [refusal, "Make your account", "Make your account"] == shown
 
 
+def forwarded(lab, name, *options):
+    with lab.stand.running("job", "open", name, "--json", *options) as output:
+        url = httpx.URL(json.loads(output.readline())["url"])
+        assert "127.0.0.1" != url.host  # which has the page's cookie
+        return httpx.get(url, trust_env=False).text
+
+
+def test_a_pasted_application_is_closed_by_name_port_and_route(lab, page):
+    said = lab.deploy("pasted", PASTED)
+    assert UNREACHABLE == ways(lab)
+    assert all(f"muster job {verb} pasted" in said.rpartition("pasted is")[2] for verb in VERBS)
+    assert lets_only_the_owner_in(lab, page, "pasted")
+    for options in (), ("--port=8421",):
+        assert "Make your account\n" == forwarded(lab, "pasted", *options)
+
+
+def test_it_stays_closed_through_a_restart_of_docker_and_of_the_firewall(lab):
+    lab.shell("systemctl restart docker")
+    wait_for("its name", lambda: doors(lab, "pasted", ())["name"] == "403", SECONDS)
+    assert UNREACHABLE == ways(lab)
+    lab.shell("iptables -t mangle --flush")
+    wait_for("its rule", lambda: "closed-pasted" in lab.shell("iptables -t mangle -S"), SECONDS)
+    assert UNREACHABLE == ways(lab)
+
+
+def test_it_does_not_run_without_its_rule(lab):
+    lab.shell("ln -s /bin/false /usr/local/sbin/ip6tables")
+    try:
+        wait_for("its stop", lambda: not lab.containers("pasted"), SECONDS)
+        reason = "cannot change its firewall rule"
+        wait_for("the reason", lambda: reason in lab.muster("job", "status", "pasted"), SECONDS)
+    finally:
+        lab.shell("rm /usr/local/sbin/ip6tables")
+    await_health(lab, "pasted")
+    assert UNREACHABLE == ways(lab)
+
+
+def test_it_stays_closed_through_a_restore_elsewhere_and_a_reboot(lab):
+    lab.muster("volume", "restore", "pasted", "--to", lab.server, "--yes", "--force")
+    assert (lab.server, UNREACHABLE) == (holder(lab, "pasted"), ways(lab))
+    assert "closed-pasted" not in lab.shell("iptables -t mangle -S")
+    lab.muster("lab", "stop", lab.server)
+    lab.muster("lab", "boot", lab.server)
+    wait_for("its name", lambda: doors(lab, "pasted", ())["name"] == "403", SECONDS)
+    assert UNREACHABLE == ways(lab)
+
+
+def test_publishing_opens_each_of_these_ways(lab):
+    await_health(lab, "pasted")
+    lab.muster("job", "publish", "pasted", "--yes")
+    assert dict.fromkeys(UNREACHABLE, "200") == ways(lab)
+
+
+def test_an_external_network_is_joined_only_once_the_application_is_opened(lab):
+    lab.shell("docker network create shared")
+    members = "docker ps --filter network=shared --format '{{.Names}}'"
+    lab.deploy("outside", OUTSIDE, "--force")
+    assert "" == lab.shell(members)
+    lab.muster("job", "publish", "outside", "--yes")
+    assert "muster-outside-web-1" == lab.shell(members)
+
+
 def test_a_store_application_starts_closed_and_the_owners_browser_gets_in(lab, page):
     said = lab.muster("job", "deploy", "store:diary", "--yes", f"--on={lab.client}")
     assert "Closed to the household" in said
@@ -124,33 +224,7 @@ def test_a_store_application_starts_closed_and_the_owners_browser_gets_in(lab, p
     take_screenshot(page, "views/application-closed")
 
 
-def test_a_direct_route_to_the_container_is_blocked(lab):
-    inspect = "docker inspect -f '{{range .NetworkSettings.Networks}}{{.IPAddress}}{{end}}'"
-    inner = lab.shell(f"{inspect} muster-diary-web-1")
-    route = f"{inner} via {lab.address(lab.client)}"
-    script = f"ip route add {route}; status http://{inner}:8080; ip route del {route}"
-    assert ["000"] == from_neighbour(lab, "diary", script)
-
-
-def forwarded(lab, name):
-    with lab.stand.running("job", "open", name, "--json") as output:
-        return httpx.get(json.loads(output.readline())["url"], trust_env=False).text
-
-
-def test_job_open_forwards_to_a_closed_application(lab):
-    assert "Make your account\n" == forwarded(lab, "diary")
-
-
-def test_an_application_stays_closed_through_a_reboot(lab, page):
-    lab.muster("lab", "stop", lab.client)
-    lab.muster("lab", "boot", lab.client)
-    wait_for("its name", lambda: doors(lab)["name"] not in {"000", "421"}, SECONDS)
-    assert CLOSED == doors(lab)
-    assert lets_only_the_owner_in(lab, page, "diary")
-
-
 def test_an_application_stays_closed_through_a_move(lab, page):
-    wait_for("its job", lambda: "web: healthy" in lab.muster("job", "status", "diary"), SECONDS)
     lab.muster("volume", "move", "diary", "--to", lab.server, "--yes")
     assert (lab.server, CLOSED) == (holder(lab, "diary"), doors(lab))
     assert lets_only_the_owner_in(lab, page, "diary")
@@ -177,7 +251,7 @@ def test_host_networking_starts_only_once_the_application_is_opened(lab, page):
     ports = ("8080", "9001")
     assert {"name": "403", "8080": "000", "9001": "000"} == doors(lab, "hub", ports)
     assert lets_only_the_owner_in(lab, page, "hub")
-    assert "Make your account\n" == forwarded(lab, "hub")
+    assert "Make your account\n" == forwarded(lab, "hub") == forwarded(lab, "hub", "--port=9001")
     lab.muster("job", "publish", "hub", "--yes")
     assert {"200"} == set(doors(lab, "hub", ports).values())
     assert "muster-closed" not in lab.shell("docker network ls")

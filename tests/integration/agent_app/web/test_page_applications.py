@@ -100,7 +100,7 @@ def test_from_a_wish_to_a_typed_approval(page: Page, site: Site) -> None:
         press(page, "Show plan")
     for text in "films:1 (web)", "8081 → web:8096", "./config", "can take over its machine":
         expect(page.locator("#job-plan")).to_contain_text(text)
-    for text in "Can write on the machine", "jellyfin.local → web:8096, open to your network":
+    for text in "Can write on the machine", "jellyfin.local → web:8096, only for you":
         expect(page.locator("#job-plan")).to_contain_text(text)
     assert "/mnt/films" in answer.value.json()["summary"]["In the backup"]
     assert secret not in answer.value.text()

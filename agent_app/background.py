@@ -7,8 +7,8 @@ from contextlib import asynccontextmanager
 from datetime import UTC, datetime
 from typing import Any
 
-from agent_app.approvals.policy import Verdict, judge, strictest
-from agent_app.records import Origin
+from agent_app.approvals.policy import Verdict, judge, scope_of, strictest
+from agent_app.records import Approval, Origin
 from agent_app.services import Services
 from agent_app.tools.machines.schedules import schedule_text
 from catalogue.entries import operations
@@ -60,9 +60,14 @@ async def report_approvals(services: Services, reported: set[str]) -> None:
     for approval_id in waiting.keys() - reported:
         approval = waiting[approval_id]
         seconds = max(1.0, (approval.expires_at - datetime.now(UTC)).total_seconds())
-        title = services.gate.redact(approval.title)
-        await services.api.approval_waiting(approval_id, title, seconds)
+        await services.api.approval_waiting(approval_id, tool_and_machines(approval), seconds)
         reported.add(approval_id)
+
+
+def tool_and_machines(approval: Approval) -> str:
+    """All that a notification says: any other argument may hold a secret that no mask knows."""
+    machines = ", ".join(scope_of(approval.arguments).names)
+    return f"{approval.tool} on {machines}" if machines else approval.tool
 
 
 async def cancel_denied_schedules(services: Services) -> None:

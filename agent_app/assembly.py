@@ -175,6 +175,7 @@ async def assembled(settings: Settings) -> AsyncIterator[Services]:
             embed=_embedding(embedder, asyncio.get_running_loop()),
             embed_ready=lambda: embedder.is_ready,
             machines=api.machines,
+            redact=redact,
         )
         matcher = await asyncio.to_thread(Matcher.load)
         known: list[Machine] = []
@@ -263,7 +264,7 @@ async def assembled(settings: Settings) -> AsyncIterator[Services]:
         router.on_request = conversations.model_asked
         follow_ups = FollowUps(tasks, gate, conversations, router)
         watcher = RunWatcher(store, hub, prefect, follow_ups.tell, settings, redact=redact)
-        speech = SpeechEngines(settings, matcher)
+        speech = SpeechEngines(settings, matcher, redact)
         stack.push_async_callback(asyncio.to_thread, speech.close)
         services = Services(
             settings=settings,

@@ -25,6 +25,7 @@ from pipecat.processors.frame_processor import FrameDirection, FrameProcessor
 from agent_app.conversation.approval_answers import asked_in
 from agent_app.conversation.briefing import Briefing
 from agent_app.conversation.conversations import CONTINUES
+from agent_app.conversation.guests import SENT_TO
 from agent_app.conversation.history import with_note
 from agent_app.conversation.lanes import Action, Messages
 from agent_app.conversation.lookahead import LookAhead
@@ -39,7 +40,7 @@ log = logging.getLogger(__name__)
 # What a lane has noted for an answer that it then leaves to another.
 _OF_THE_LANE = frozenset(
     {"intent", "standing", "notes", "recalled", "link", "details", "aside", "choices"}
-    | {"expert", "why", "model", "lane"}
+    | {"expert", "why", "model", "lane", SENT_TO}
 )
 
 
@@ -145,7 +146,7 @@ class TwinService(FrameProcessor):
             frame.context.set_tools()
             return await lanes.talk(turn, said, await self._memories(turn))
         notes, resumed = [], turn.meta.get(CONTINUES, "")
-        if not resumed:
+        if not (resumed or turn.guest):
             waiting = (await self._lookahead.results(turn)).sentence.waiting
             notes = [*_notes(asked_in(turn.conversation, waiting), await self._memories(turn))]
         if isinstance(said, Action):

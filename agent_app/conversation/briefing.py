@@ -67,6 +67,8 @@ class Briefer:
         notes = [f"Now: {now:%A, %Y-%m-%d %H:%M %Z}."]
         if not turn.sees_fleet:
             return [*notes, _NO_FLEET]
+        if turn.guest:
+            return notes
         notes.append(f"Groups: {_listed(site.groups)}. Applications: {_listed(site.jobs)}.")
         try:
             async with asyncio.timeout(_FLEET_SECONDS):

@@ -3,14 +3,16 @@
 import asyncio
 from collections.abc import Sequence
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 
+from agent_app.conversation.guests import own_turns
 from agent_app.conversation.prompts import SUMMARY_PROMPT
 from agent_app.conversation.turns import Turn
 from agent_app.llm.experts import Expert
 from agent_app.memory.conversation import ConversationLog
 from agent_app.memory.windows import FULL, MESSAGE_OVERHEAD, TOO_FULL, Past, used, window
+from agent_app.records import HOME_ONLY
 from agent_app.routing.router import Router
 
 # Context size assumed for an expert that does not report one, in tokens.
@@ -40,6 +42,8 @@ class History:
 
         May be cancelled at any time: the next turn continues the work.
         """
+        if self.router.guest(turn.reach):  # a summary covers all turns
+            turn = replace(turn, reach=HOME_ONLY)
         expert, budget = self._expert(turn), self._budget(turn)
         tokens, conversation = self.router.tokens, turn.conversation
         await tokens.learn(expert, [turn.text, turn.answer])
@@ -84,6 +88,8 @@ class History:
                     await self.router.tokens.learn(expert, [turn.text])
         budget, count = self._budget(turn), self.router.tokens.counter(expert)
         turn.token_count = used(past, count) if past.whole else None
+        if turn.guest:
+            past = Past(None, await own_turns(self.log, turn, turn.guest))
         made = window(past, budget, count, upto=turn.message_id)
         if made and made[0]["role"] == "system":
             note = made.pop(0)["content"]

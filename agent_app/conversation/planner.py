@@ -37,6 +37,9 @@ class Planner:
         return [e for e in self._usable(reach) if e.plans] if actor and actor.plans else []
 
     def _usable(self, reach: Reach) -> list[Expert]:
+        """None while a guest may answer: the lanes' notes quote other turns."""
+        if self._router.guest(reach):
+            return []
         return [each.expert for each in self._router.experts_within(reach) if each.usable]
 
     async def read_ahead(self) -> None:

@@ -9,6 +9,7 @@ from typing import Any
 
 from pipecat.frames.frames import LLMContextFrame
 
+from agent_app.llm.experts import Expert
 from agent_app.records import HOME_ONLY, Caller, Origin, Reach, ToolResult
 from fleet.base.error_details import details_last, split_details
 from fleet.base.messages import translate
@@ -33,6 +34,8 @@ class Turn:
     message_id: int | None = None
     read_back: frozenset[str] | None = None
     """The approvals that a voice turn may approve: at most the one just read aloud."""
+    guest: Expert | None = None
+    """The outside server that may answer, and gets only its own turns; see `guests`."""
     refusal: str = ""
     """The whole answer, if the big model cannot be asked."""
     tainted: bool = False

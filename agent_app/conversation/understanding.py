@@ -145,9 +145,9 @@ class Understanding:
         if split_mark(turn.text, self._router.roster.experts())[0]:
             self._commit(sentence, Effects(changes_topic=True))
             return await self._briefer.brief(turn)
-        # A quick strong model reads free wording better.
+        # A quick strong model reads free wording better. A guest gets only what the rules leave.
         is_quick = not case.now.talks and self._router.agent_speed(turn.reach) == "quick"
-        if REPEATS not in turn.meta and (not is_quick or await is_exact(sentence)):
+        if REPEATS not in turn.meta and (not is_quick or turn.guest or await is_exact(sentence)):
             case.candidates = await read(sentence)
         if reply := await answer_of_the_house(self.house, sentence, case.candidates):
             self._record(case, outcome="Act", reason="it is for the house")

@@ -27,6 +27,7 @@ class Server(Frozen):
     context: int | None = Field(default=None, gt=0)
     vision: bool = False
     outside: bool = True
+    chosen: bool = False
     key: str = Field(default="", repr=False)
 
     @property

@@ -15,6 +15,7 @@ whole address of its `/chat/completions`. Each item is one of
     model=qwen3-4b    the model to ask for; else the first that the server lists
     key_file=/a/path  a file (0600) with the key that the server wants
     outside=yes       or `no`: whether it is outside the house; else its address decides
+    chosen=yes        outside the house, it answers without being named, and gets all turns
 
 so that `general=http://10.0.0.5:8080,coder=http://10.0.0.6:8080/v1;coder;context=16384` names two.
 """
@@ -60,7 +61,7 @@ _OLLAMA_PORT = 11434
 _VERSION = re.compile(r"/v[0-9]+(?:alpha|beta)?(?:/|\Z)")
 _DOMAIN = re.compile(r"[a-z][a-z0-9_-]{0,31}", re.IGNORECASE)
 _NO_TOOLS = frozenset({"notools", "no-tools", "no_tools"})
-_OPTIONS = frozenset({"context", "model", "key_file", "outside"})
+_OPTIONS = frozenset({"context", "model", "key_file", "outside", "chosen"})
 
 
 class Expert(Frozen):
@@ -70,6 +71,7 @@ class Expert(Frozen):
     owner; `llama_cpp` means it accepts llama.cpp parameters; `source` is where it was defined:
     `settings`, `page`, `local` or `consul`. `generation` counts the earlier models of this name.
     `parameters` is the model's size, if its server reports it. `outside` means outside the house.
+    The owner may have `chosen` such a server as the model for everything.
     `slots` is how many requests it answers at once, if it reports that.
 
     For the cluster's models, `tokens_per_second` (writing) and `read_per_second` come from the
@@ -93,6 +95,7 @@ class Expert(Frozen):
     source: str = "settings"
     machine: str | None = None
     outside: bool = Field(default_factory=lambda fields: is_outside(fields.get("base_url", "")))
+    chosen: bool = False
     key_file: Path | None = Field(default=None, exclude=True)
     generation: int = Field(default=0, exclude=True)
     parameters: int | None = Field(default=None, exclude=True)
@@ -102,6 +105,11 @@ class Expert(Frozen):
     def is_own(self) -> bool:
         """Whether it runs on this host or in the cluster."""
         return self.source in {"local", "consul"}
+
+    @property
+    def is_guest(self) -> bool:
+        """Whether it may see only the turns that it answers."""
+        return self.outside and not self.chosen
 
     @property
     def billions(self) -> float | None:

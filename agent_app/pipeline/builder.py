@@ -12,6 +12,7 @@ from pipecat.processors.frame_processor import FrameProcessor
 from pipecat.transports.base_transport import BaseTransport
 from pipecat.turns.user_turn_strategies import ExternalUserTurnStrategies
 
+from agent_app.conversation.guests import SENT_TO, identity
 from agent_app.conversation.history import History
 from agent_app.conversation.lookahead import LookAhead
 from agent_app.conversation.prompts import SMALL_SYSTEM_PROMPT
@@ -95,6 +96,12 @@ class PipelineBuilder:
         await session.start(Pipeline(processors))
 
     def _excluded(self, session: PipelineSession, reach: Reach, *, is_talk: bool) -> frozenset[str]:
+        """The unfit experts, and any that has become a guest since the messages were chosen."""
+        guests = {each.name for each in self.router.roster.experts() if each.is_guest}
+        guests -= {session.turn.guest.name} if session.turn and session.turn.guest else set()
+        return self._unfit(session, reach, is_talk=is_talk) | guests
+
+    def _unfit(self, session: PipelineSession, reach: Reach, *, is_talk: bool) -> frozenset[str]:
         planner, turn = self.understanding.planner, session.turn
         if is_talk:
             return planner.all_but(planner.talkers(reach))
@@ -109,8 +116,10 @@ class PipelineBuilder:
         def record_routing(record: RoutingRecord) -> None:
             if session.turn is not None:
                 session.turn.meta |= {"expert": record.expert, "why": record.why}
+                session.turn.meta.pop(SENT_TO, None)
                 for expert in self.router.roster.named([record.expert or ""]):
                     session.turn.meta["model"] = expert.model or expert.name
+                    session.turn.meta |= {SENT_TO: identity(expert)} if expert.outside else {}
             self.debug.record("routing", **record.model_dump(mode="json"))
 
         def reach() -> Reach:

@@ -25,6 +25,7 @@ from pipecat.workers.runner import WorkerRunner
 from agent_app.conversation.big_model import REPEATS, Repeat, asks_big_model, repeat
 from agent_app.conversation.conversations import CONTINUES
 from agent_app.conversation.dialogue.choices import CANNOT
+from agent_app.conversation.guests import SENT_TO, may_call
 from agent_app.conversation.history import History
 from agent_app.conversation.lookahead import LookAhead
 from agent_app.conversation.takeover import failed_in, takeover_notice
@@ -38,6 +39,7 @@ from agent_app.pipeline.tool_calls import IS_ANSWER, ModelTools, result_for_mode
 from agent_app.records import Origin, Role, ToolResult
 from agent_app.routing.records import RoutingRecord
 from agent_app.routing.router import Router
+from agent_app.tools.toolbox import Toolbox
 from fleet.base.messages import Text, translate
 from standalone.base.errors import MusterError
 
@@ -162,6 +164,7 @@ class PipelineSession:
     async def _messages(self, turn: Turn) -> list[dict[str, Any]]:
         if CONTINUES not in turn.meta and asks_big_model(turn.text):
             await self._repeat_last_question(turn)
+        turn.guest = self._router.guest(turn.reach)
         self.context.set_tools(self._tools.schema(turn))
         if note := turn.meta.get(CONTINUES):
             past = await self._history.past(turn)
@@ -270,6 +273,9 @@ class PipelineSession:
 
     async def _result(self, turn: Turn, name: str, arguments: Mapping[str, Any]) -> ToolResult:
         try:
+            if turn.guest and not await self._may_call(turn, name, arguments):
+                text = turn.translate("model-server-guest", name=turn.guest.name)
+                return ToolResult(ok=False, text=text, data={IS_ANSWER: True})
             if CONTINUES in turn.meta:
                 return await self._tools.call(name, arguments, turn)
             waiting = (await self._lookahead.results(turn)).sentence.waiting
@@ -280,6 +286,15 @@ class PipelineSession:
             # The other calls of the same answer wait for this one's result.
             log.exception("a model's call of a tool failed")
             return ToolResult(ok=False, text=UNEXPECTED_ERROR)
+
+    async def _may_call(self, turn: Turn, name: str, arguments: Mapping[str, Any]) -> bool:
+        gate = self._tools.gate
+        box = Toolbox(gate.tools.values())
+        if box.help(name, arguments):
+            return True
+        name, given = box.resolve(name, arguments)
+        tool = gate.tools.get(name)
+        return tool is None or await may_call(gate.settings, self._history.log, turn, tool, given)
 
     async def _on_error(self, worker: PipelineWorker, frame: ErrorFrame) -> None:
         del worker
@@ -299,6 +314,7 @@ def _clean_answer(turn: Turn, llm: ExpertLLM) -> None:
     if thoughts := f"{llm.thoughts}{thoughts}".strip():
         turn.meta["thoughts"] = thoughts[:_LONGEST_THOUGHTS]
     if llm.failure is not None:
+        turn.meta.pop(SENT_TO, None)  # the rules may have answered in its place
         turn.failed = not turn.meta.keys() & {"intent", "choices"}
         turn.meta["details"] = f"{llm.failure}\n\n{turn.meta.get('details', '')}".strip()
 

@@ -15,6 +15,7 @@ from agent_app.llm.continuation import Continuation
 from agent_app.llm.errors import ExpertFailed, Fault
 from agent_app.llm.experts import Expert
 from agent_app.llm.loop_guard import LoopGuard
+from agent_app.llm.masking import Mask, masked_request
 from agent_app.llm.messages import Request, body_for, can_be_continued, prefilled
 from agent_app.llm.portable import portable
 from agent_app.llm.relay import Prepare, Upstream
@@ -47,7 +48,7 @@ class AnswerRequest:
     """Everything needed to answer one request.
 
     A `guarded` answer stops when it begins to repeat itself. `longest_silence` is how long a
-    healthy server may take that reports no progress.
+    healthy server may take that reports no progress. All that goes outside passes the `mask`.
     """
 
     settings: Settings
@@ -57,6 +58,7 @@ class AnswerRequest:
     request: Request
     conversation: str
     choice: Choice
+    mask: Mask
     local_status: Callable[[], LocalExpertStatus | None] = lambda: None
     excluded: frozenset[str] = frozenset()
     guarded: bool = True
@@ -274,7 +276,8 @@ class Answer(AsyncIterator[ChatCompletionChunk]):
     def _body(self, expert: Expert) -> Request:
         asking = self._asking
         body = body_for(expert, asking.request, said=self._progress.said, guarded=asking.guarded)
-        return portable(body, expert, asking.settings.answer_tokens) if asking.guarded else body
+        body = portable(body, expert, asking.settings.answer_tokens) if asking.guarded else body
+        return masked_request(body, asking.mask) if expert.outside else body
 
     def _idle_timeout(self, timeout: float) -> float:
         """Return the idle timeout. If the local expert is the only one, allow minutes: it is slow

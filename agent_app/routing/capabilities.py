@@ -7,7 +7,8 @@ from fleet.base.frozen import Frozen
 class Learned(Frozen):
     """The capabilities that a server reports; unreported fields are None.
 
-    `weights` tells apart two models that are served under one name.
+    `weights` tells apart two models that are served under one name. A model that `is_remote` runs
+    on another host, to which the server passes its requests.
     """
 
     model: str | None = None
@@ -17,6 +18,7 @@ class Learned(Frozen):
     context: int | None = None
     vision: bool | None = None
     tools: bool | None = None
+    is_remote: bool | None = None
     llama_cpp: bool = False
 
     def is_other_model(self, before: Learned) -> bool:
@@ -33,6 +35,7 @@ class Learned(Frozen):
         return expert.model_copy(
             update={
                 "model": expert.model or self.model,
+                "outside": expert.outside or bool(self.is_remote),
                 "parameters": self.parameters,
                 "slots": expert.slots or self.slots,
                 "context": expert.context or self.context,

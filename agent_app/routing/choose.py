@@ -3,7 +3,7 @@
 By priority: a leading mention (`@coder …`), a keyword rule, clear similarity to a domain's
 examples, the best model, the conversation's current expert. Unless a mention names another, healthy
 experts that can do the work within the limit for waiting come first, and then the quickest.
-Size and that limit decide only within the house, so that they send no request out of it.
+A server outside the house is a candidate only because the owner wants it, so it precedes equals.
 """
 
 import math
@@ -225,27 +225,7 @@ def _ranked(
     *,
     forced: bool = False,
 ) -> list[Candidate]:
-    """The outside servers take their places by speed, and those in the house fill the others."""
-    acts = need.lane is Lane.ACTION
-
-    def by_speed(one: Candidate) -> tuple[object, ...]:
-        expert = one.expert
-        strange = mark is not None and not answers_to(expert, mark)
-        return (
-            (strange, expert.name.lower() != mark) if forced else (),
-            not one.usable,
-            strange,
-            acts and not expert.calls_tools,
-            acts and expert.calls_tools and not one.is_quick,
-            expert.name != sticky,
-            (GENERAL in expert.domains) == (mark not in {None, GENERAL} and not strange),
-            math.inf if one.ttft is None else one.ttft,
-            expert.name,
-        )
-
-    at_home = [one for one in candidates if not one.expert.outside]
-    best = iter(sorted(at_home, key=lambda one: _order(one, mark, sticky, need, forced=forced)))
-    return [one if one.expert.outside else next(best) for one in sorted(candidates, key=by_speed)]
+    return sorted(candidates, key=lambda one: _order(one, mark, sticky, need, forced=forced))
 
 
 def _order(
@@ -265,6 +245,7 @@ def _order(
         need.overdue(one),
         strange,
         need.lane is Lane.ACTION and not expert.calls_tools,
+        not expert.outside,
         # A specialist knows its own domain better than an expert for everything.
         (GENERAL in expert.domains) == has_domain and expert.name != sticky,
         -size_of(expert),
@@ -291,7 +272,9 @@ def _plain_reason(order: Sequence[Candidate], sticky: str | None) -> str:
     first = order[0].expert
     if len(order) == 1:
         return "the only expert"
-    if not first.outside and size_of(first) > max(size_of(one.expert) for one in order[1:]):
+    if first.outside and first.chosen:
+        return "the model that you chose"
+    if size_of(first) > max(size_of(one.expert) for one in order[1:]):
         return "the best model"
     if first.name == sticky:
         return "this conversation is with it"

@@ -106,18 +106,29 @@ async def read_capabilities(
     models = await ask_json(http, f"{expert.base_url}/models", key)
     props = await ask_json(http, f"{root}/props", key)
     learned = learned_from(models, props, expert.model, current=before.model)
-    if learned.llama_cpp or learned.context or _is_far(expert):
+    if learned.llama_cpp or learned.context or (_is_far(expert) and expert.outside):
         return learned
     names = [expert.model] if expert.model else [learned.model, *_names(models)]
-    shown = await ollama.show(http, root, [name for name in names if name], key)
+    shown = await ollama.show(http, root, [*dict.fromkeys(filter(None, names))], key)
     if shown is None:
         context = await _context_elsewhere(http, root, learned.model, key)
         return learned.model_copy(update={"context": context})
+    is_remote = shown.is_remote or shown.name in _remote(models)
+    if is_remote and not expert.model:  # only the owner picks a model that runs elsewhere
+        return Learned(is_remote=True)
     model = learned.model if expert.model else shown.name
     # The size that Ollama reported for the loaded model is better than a guess.
     is_known = not shown.is_loaded and before.context and model == before.model
     known = {"model": model, "context": before.context if is_known else shown.context}
-    return learned.model_copy(update=known | {"tools": shown.tools, "vision": shown.vision})
+    abilities = {"tools": shown.tools, "vision": shown.vision, "is_remote": is_remote}
+    return learned.model_copy(update=known | abilities)
+
+
+async def passes_on(http: httpx.AsyncClient, expert: Expert, key: str | None = None) -> bool:
+    """Whether the server would pass requests for the expert's model on to another host."""
+    root = expert.health_url.removesuffix("/health")
+    shown = await ollama.show(http, root, [expert.model] if expert.model else [], key)
+    return shown is not None and shown.is_remote
 
 
 async def _context_elsewhere(
@@ -140,9 +151,14 @@ def learned_from(
     """Parse the responses of `/v1/models` and llama.cpp's `/props`, ignoring malformed ones.
 
     `wanted` is the model name configured for this expert, if any. Otherwise `current` stays in
-    use while the server lists it, unless only other models are loaded.
+    use while the server lists it, unless only other models are loaded. A model that reports a
+    remote host is taken only if it is `wanted`.
     """
-    names = sorted(_names(models), key=lambda name: name != current)
+    remote = _remote(models)
+    names = [
+        x for x in _names(models) if x not in remote or wanted in {x, x.removesuffix(":latest")}
+    ]
+    names.sort(key=lambda name: name != current)
     in_memory = [one.get("id") for one in _entries(models) if _is_loaded(one)]
     loaded = [name for name in names if name in in_memory]
     talking = [name for name in (*loaded, *names) if not _NO_CHAT.search(name)]
@@ -164,6 +180,7 @@ def learned_from(
         context=next(filter(None, map(_size, sizes)), None),
         vision=vision if isinstance(vision, bool) else None,
         tools=tools if isinstance(tools, bool) else None,
+        is_remote=(name in remote if name else bool(remote)) or None,
         llama_cpp=bool(settings) or entry.get("owned_by") == "llamacpp",
     )
 
@@ -192,6 +209,10 @@ def _entries(models: Any) -> list[dict[str, Any]]:
 def _names(models: Any) -> list[str]:
     names = [one.get("id") for one in _entries(models)]
     return [name for name in names if isinstance(name, str) and name]
+
+
+def _remote(models: Any) -> list[Any]:
+    return [one.get("id") for one in _entries(models) if one.get("remote_host")]
 
 
 def _object(value: Any, key: str) -> dict[str, Any]:

@@ -30,13 +30,14 @@ _RESULT = '{"ok": true, "text": "The disk of alpha is 40 % full."}'
 class ServerTest(Frozen):
     """The server as it describes itself, and its models. A failed test has a `fault`, the
     server's `words` and perhaps an HTTP `status`. `is_slow` means that it answered, but did not
-    finish the rounds with tools in time.
+    finish the rounds with tools in time. With `runs_elsewhere`, all its models run on other hosts.
     """
 
     expert: Expert
     models: list[str]
     called_tool: bool = False
     is_slow: bool = False
+    runs_elsewhere: bool = False
     seconds: float = 0
     fault: Fault | None = None
     status: int | None = None
@@ -58,6 +59,8 @@ async def try_server(
     """
     listed = await ask_json(http, f"{expert.base_url}/models", key, seconds=_LIST_SECONDS)
     models, learned = chat_models(listed), await read_capabilities(http, expert, Learned(), key)
+    if learned.is_remote and not expert.model:
+        return ServerTest(expert=expert, models=models, runs_elsewhere=True, fault=Fault.REFUSED)
     expert = learned.completed_by(Learned(model=next(iter(models), None))).applied_to(expert)
 
     async def ask(*, whole: bool = False, **request: Any) -> dict[str, Any]:

@@ -69,11 +69,13 @@ class _Member:
 
     def redefine(self, expert: Expert) -> None:
         """Take a new definition of the same model. Its server may have new options."""
-        if expert != self.expert:
-            self.expert, self.learned = expert, Learned()
-            self.learned_at, self.refuses_tools = None, False
+        if expert == self.expert:
+            return
+        if expert != self.expert.model_copy(update={"chosen": expert.chosen}):
+            self.learned, self.learned_at, self.refuses_tools = Learned(), None, False
             self.slots.forget()
-            self.describe()
+        self.expert = expert
+        self.describe()
 
     def usable(self) -> bool:
         # Until its server is known, it would get no saved prefix and report no progress, and so
@@ -334,6 +336,12 @@ class Roster:
             at = member.learned_at
             is_fresh = at is not None and self._clock() - at < max_age
             return None if is_fresh else (member.expert, member.learned)
+
+    def is_known(self, expert: Expert) -> bool:
+        """Whether its server has reported what it serves."""
+        with self._lock:
+            member = self._current(expert)
+            return member is not None and member.learned != Learned()
 
     def learn(self, expert: Expert, learned: Learned) -> bool:
         """Record a healthy server's report; return whether it now serves another model."""

@@ -7,12 +7,14 @@ import ssl
 import threading
 from collections import deque
 from collections.abc import Callable, Sequence
+from functools import partial
 
 import httpx
 
 from agent_app.errors import NoExpert
 from agent_app.events import Hub
 from agent_app.llm.connected import CONNECTED, Server, read_servers, write_servers
+from agent_app.llm.errors import ExpertFailed, Fault
 from agent_app.llm.experts import Expert, parse_experts, split_mark
 from agent_app.llm.key_files import read_keys
 from agent_app.llm.messages import (
@@ -42,6 +44,7 @@ from agent_app.routing.choose import (
 from agent_app.routing.cluster_experts import Machines
 from agent_app.routing.completion import Completion, CompletionBuilder
 from agent_app.routing.deadlines import STALL_SECONDS
+from agent_app.routing.health_check import passes_on
 from agent_app.routing.llama_cache import Messages
 from agent_app.routing.loading import Loading
 from agent_app.routing.monitor import ExpertMonitor
@@ -53,11 +56,13 @@ from agent_app.routing.records import BrokenOff, RoutingRecord
 from agent_app.routing.roster import ExpertStatus, Roster
 from agent_app.routing.rules import load_rules
 from agent_app.routing.similarity import Embed, Similarity
+from agent_app.storage.secrets import masked
 from fleet.base.messages import localized
 from fleet.home.keys import outside_denied
 from fleet.home.settings import Settings
 from fleet.models.local_expert import LocalExpertStatus, read_status
 from standalone.base.errors import MusterError
+from standalone.base.redaction import Redactor
 
 RECORDS = 200
 
@@ -70,7 +75,8 @@ class Router:
     `embed` embeds texts once `embed_ready`; see `Similarity`. `start` runs the health checks and
     the Consul watch on the calling loop, which also owns the token counter `tokens`. Requests work
     even before `start`. `on_request` gets the conversation of each of the agent's own requests.
-    Raises SetupFailed for an invalid expert setting.
+    `redact` masks the secrets in what leaves the house. Raises SetupFailed for an invalid expert
+    setting.
     """
 
     def __init__(
@@ -81,12 +87,14 @@ class Router:
         embed: Embed | None = None,
         embed_ready: Callable[[], bool] = lambda: False,
         machines: Machines | None = None,
+        redact: Callable[[str], str] | None = None,
     ) -> None:
         self.settings = settings
         self.roster = Roster()
         self.records: deque[RoutingRecord] = deque(maxlen=RECORDS)
         self.on_request: Callable[[str], None] = lambda _: None
         self._hub = hub
+        self._mask = partial(masked, redact=redact or Redactor())
         self._rules = load_rules()
         self._near = Similarity(self._rules, embed, embed_ready)
         self.tokens = TokenCounts(self._count)
@@ -161,6 +169,16 @@ class Router:
             self._keys.pop(name, None)
             self._place(servers)
 
+    async def set_chosen(self, name: str, *, chosen: bool) -> None:
+        """Store whether the owner has chosen a connected server. On the agent's loop only."""
+        async with self._connecting:
+            servers = [
+                each.model_copy(update={"chosen": chosen}) if each.name == name else each
+                for each in await asyncio.to_thread(read_servers, self.settings)
+            ]
+            await asyncio.to_thread(write_servers, self.settings, servers)
+            self._place(servers)
+
     def _place(self, servers: Sequence[Server]) -> None:
         self.roster.replace(CONNECTED, [each.expert for each in servers])
         placed = {each.name for each in self.roster.experts() if each.source == CONNECTED}
@@ -173,9 +191,14 @@ class Router:
 
     def known_within(self, reach: Reach) -> list[Expert]:
         """The experts that may see a request, including those that have just left."""
-        known = self._known()
-        names = reachable(known, reach) - reach.avoids
+        known, settings = self._known(), self.settings
+        expects_own = bool(settings.consul_url) or (settings.local_expert and not settings.experts)
+        names = reachable(known, reach, expects_own=expects_own) - reach.avoids
         return [each for each in known if each.name in names]
+
+    def guest(self, reach: Reach) -> Expert | None:
+        """The server that may see a request, but none of the turns that others have answered."""
+        return next((each for each in self.known_within(reach) if each.is_guest), None)
 
     def _known(self) -> list[Expert]:
         """The experts, and those in the house that have just left: their models stay reserved."""
@@ -286,6 +309,7 @@ class Router:
 
         async def prepare(upstream: Upstream, body: Request) -> Request:
             expert = upstream.expert
+            await self._require_at_home(expert)
             has_tool_prompt = as_agent and not expert.outside and body.get("tools")
             system = [each for each in body["messages"][:1] if each.get("role") == "system"]
             fixed = prefix or (system if has_tool_prompt else ())
@@ -303,6 +327,7 @@ class Router:
             request=without_marks(request, self.roster.experts()),
             conversation=conversation,
             choice=choice,
+            mask=self._mask,
             excluded=excluded,
             guarded=guarded,
             longest_silence=self.settings.answer_wait if is_limited else STALL_SECONDS,
@@ -311,6 +336,13 @@ class Router:
             local_status=lambda: read_status(self.settings.home),
         )
         return Answer(asking, self._ended)
+
+    async def _require_at_home(self, expert: Expert) -> None:
+        """Raise ExpertFailed if a server that has just come up would pass the request on."""
+        if not expert.model or expert.outside or expert.is_own or self.roster.is_known(expert):
+            return
+        if await passes_on(self._client(), expert, self._keys.get(expert.name)):
+            raise ExpertFailed(Fault.REFUSED, "its model runs outside the house")
 
     async def complete(
         self,
@@ -402,6 +434,8 @@ class Router:
 
     async def _count(self, expert: Expert, text: str) -> int | None:
         local = self._watch.local
+        if expert.outside:  # it would get texts that it is not asked about
+            return None
         if expert.source == "local" and local is not None and local.sleeping:
             return None  # counting would load the model, even after a turn that needed none
         return await count_tokens(self._client(), expert, text, self._keys.get(expert.name))

@@ -3,17 +3,19 @@
 # ruff: noqa: PLC0415
 
 import asyncio
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from functools import cached_property, partial
 from typing import TYPE_CHECKING
 
 from agent_app.intents.matcher import Matcher
+from agent_app.llm.location import is_outside
 from agent_app.speech.errors import SpeechUnavailable
 from agent_app.speech.language import languages, speech_language
 from agent_app.speech.process import ModelProcess
 from agent_app.speech.results import OUTPUT_RATE, OnProgress, Transcript
 from agent_app.speech.vocabulary import correct_names, prefer_command, recognition_prompt
 from fleet.home.settings import Settings
+from standalone.base.redaction import Redactor
 
 if TYPE_CHECKING:
     from agent_app.speech.local import Piper, Whisper
@@ -28,7 +30,13 @@ _MAX_COMMAND_WORDS = 10
 class SpeechEngines:
     """Speech engines for all conversations and loops. Failures raise SpeechUnavailable."""
 
-    def __init__(self, settings: Settings, matcher: Matcher | None = None) -> None:
+    def __init__(
+        self,
+        settings: Settings,
+        matcher: Matcher | None = None,
+        redact: Callable[[str], str] | None = None,
+    ) -> None:
+        self._redact = redact or Redactor()
         self._matcher = matcher
         self._settings = settings
         self._processes = {
@@ -93,6 +101,8 @@ class SpeechEngines:
         """Synthesise plain text, by default with the language's configured voice."""
         language = speech_language(language).code
         voice = voice or self._voice(language)
+        if (url := self._settings.tts_url) and is_outside(url):
+            text = self._redact(text)
         return await self.synthesizer.synthesize(text, language, voice, sample_rate, speed)
 
     def close(self) -> None:

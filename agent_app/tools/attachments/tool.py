@@ -66,7 +66,7 @@ class _Read:
 
 def attachment_tool(router: Router, hub: Hub) -> Tool:
     """Build the tool. Its `data` holds the file's `name`, and `by`: the expert, or None."""
-    earlier: dict[str, _Read] = {}
+    earlier: dict[tuple[str, str | None], _Read] = {}
 
     @tool(_PARAMETERS, timeout=_SECONDS, stoppable=True)
     async def read_attachment(arguments: Arguments, caller: Caller) -> ToolResult:
@@ -74,9 +74,11 @@ def attachment_tool(router: Router, hub: Hub) -> Tool:
         workspace = Workspace(router.settings, caller.conversation)
         name = await asyncio.to_thread(_wanted, workspace, arguments.get("name", ""))
         document = await read_document(workspace, name)
-        read = earlier.pop(caller.conversation, None)
+        guest = router.guest(caller.reach)  # it gets no questions that others have answered
+        reader = caller.conversation, guest.name if guest else None
+        read = earlier.pop(reader, None)
         read = read if read and read.document == document else _Read(document)
-        earlier[caller.conversation] = read
+        earlier[reader] = read
         for old in [*earlier][:-_CONVERSATIONS_KEPT]:
             del earlier[old]
         passages = await asyncio.to_thread(passages_of, document)

@@ -19,6 +19,7 @@ const serverIn = ({ home, ...fields }) => ({
   context: Number(fields.context) || null,
   vision: "vision" in fields,
   outside: !home,
+  chosen: "chosen" in fields,
 });
 
 function Fields() {
@@ -46,6 +47,7 @@ function Fields() {
     ),
     h("label", { class: "check" }, h("input", { type: "checkbox", name: "home" }), t("servers.at-home")),
     h("small", null, t("servers.at-home-detail")),
+    h("label", { class: "check" }, h("input", { type: "checkbox", name: "chosen" }), t("servers.as-chosen")),
     folded(
       t("servers.more"),
       field(t("servers.context"), "context", { type: "number", min: 1, required: false }),
@@ -81,6 +83,17 @@ const disconnect = name =>
     t("servers.disconnect"),
   );
 
+/** @param {{ name: string, chosen?: boolean }} server */
+const choose = ({ name, chosen }) =>
+  h(
+    Button,
+    {
+      confirm: chosen ? undefined : t("servers.choose-confirm"),
+      onClick: () => api("PATCH", path`api/model-servers/${name}`, { chosen: !chosen }),
+    },
+    chosen ? t("servers.unchoose") : t("servers.choose"),
+  );
+
 export const ModelServers = () =>
   card(
     t("servers.title"),
@@ -92,12 +105,13 @@ export const ModelServers = () =>
         columns: [
           {
             title: t("name"),
-            cell: ({ name, base_url: url, context, outside }) =>
+            cell: ({ name, base_url: url, context, outside, chosen }) =>
               twoLines(
                 name,
                 dotted(
                   url,
                   outside ? t("servers.outside") : t("servers.inside"),
+                  outside && (chosen ? t("servers.chosen") : t("servers.guest", { name })),
                   (context ?? Infinity) < FULL_LIST_CONTEXT && t("servers.small-context"),
                 ),
               ),
@@ -105,7 +119,10 @@ export const ModelServers = () =>
           {
             title: "",
             class: "fit",
-            cell: ({ name, source }) => (source === "page" ? disconnect(name) : h("small", null, "MUSTER_EXPERTS")),
+            cell: server =>
+              server.source === "page"
+                ? div("row", server.outside && choose(server), disconnect(server.name))
+                : h("small", null, "MUSTER_EXPERTS"),
           },
         ],
       }),

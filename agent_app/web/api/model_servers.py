@@ -1,4 +1,4 @@
-"""Routes to test, connect and disconnect an own or hosted model server."""
+"""Routes to test, connect, choose and disconnect an own or hosted model server."""
 
 import asyncio
 from http import HTTPStatus
@@ -26,7 +26,8 @@ router = APIRouter(tags=["models"])
 class ServerForm(StrictBody):
     """A server with OpenAI's API. Without `model`, Muster takes one that the server lists.
 
-    It counts as outside the house unless `outside` is false.
+    It counts as outside the house unless `outside` is false. It then answers only when it is
+    named, and gets only the turns that it has answered, unless it is `chosen`.
     """
 
     name: str = Field(max_length=63)
@@ -36,6 +37,11 @@ class ServerForm(StrictBody):
     context: int | None = Field(default=None, gt=0, le=10**8)
     vision: bool = False
     outside: bool = True
+    chosen: bool = False
+
+
+class ServerChoice(StrictBody):
+    chosen: bool
 
 
 class ServerReport(Frozen):
@@ -65,14 +71,32 @@ async def connect_server(
     return report
 
 
+@router.patch("/api/model-servers/{name}", status_code=204)
+async def choose_server(
+    name: str, body: ServerChoice, web: UseWeb, key: UseKey, request: Request
+) -> None:
+    """Let a server outside the house answer unnamed and get all turns, or end that."""
+    _require_connected(name, web)
+    if body.chosen and not key.outside:
+        raise outside_denied()
+    title = translations(f"model-server-{'choose' if body.chosen else 'unchoose'}", name=name)
+    with audited(request, key.requester, "choose_model_server", title):
+        await web.services.on_main(web.services.router.set_chosen(name, chosen=body.chosen))
+    web.feeds.refresh()
+
+
 @router.delete("/api/model-servers/{name}", status_code=204)
 async def disconnect_server(name: str, web: UseWeb, requester: Requester, request: Request) -> None:
     """Stop using a connected server, and delete its key."""
-    if not any(each.source == CONNECTED for each in web.services.router.roster.named([name])):
-        raise InvalidRequest("No server of that name was connected on the page.")
+    _require_connected(name, web)
     title = translations("model-server-disconnect", name=name)
     with audited(request, requester, "disconnect_model_server", title):
         await _store(name, None, web)
+
+
+def _require_connected(name: str, web: UseWeb) -> None:
+    if not any(each.source == CONNECTED for each in web.services.router.roster.named([name])):
+        raise InvalidRequest("No server of that name was connected on the page.")
 
 
 async def _store(name: str, server: Server | None, web: UseWeb) -> None:
@@ -86,7 +110,7 @@ async def _tested(form: ServerForm, web: UseWeb, key: Key) -> tuple[ServerReport
     server = server_in(form, {each.name.lower() for each in experts if each.source != CONNECTED})
     if isinstance(server, str):
         return ServerReport(ok=False, findings=[translations(server)]), None
-    if not key.outside and (server.outside or is_outside(server.base_url)):
+    if not key.outside and (server.outside or server.chosen or is_outside(server.base_url)):
         raise outside_denied()
     tools = web.services.pipelines.tools
     functions = tools.functions()
@@ -97,6 +121,7 @@ async def _tested(form: ServerForm, web: UseWeb, key: Key) -> tuple[ServerReport
     said = [translations(each, **values) for each in findings(test, has_key=bool(server.key))]
     if test.models[1:]:  # keep the tested one: the order of a provider's list may change
         server = server.model_copy(update={"model": model})
+    server = server.model_copy(update={"outside": test.expert.outside})  # its model may be remote
     report = ServerReport(ok=not test.fault, findings=said, models=test.models)
     return report, server if report.ok else None
 
@@ -116,7 +141,9 @@ def server_in(form: ServerForm, taken: set[str]) -> Server | str:
         key = bare_key(form.key)
     except ValueError:
         return "model-server-bad-key"
-    options = form.model_dump(include={"model", "context", "vision"}, exclude_defaults=True)
+    options = form.model_dump(
+        include={"model", "context", "vision", "chosen"}, exclude_defaults=True
+    )
     return Server(name=name, base_url=url, key=key, outside=form.outside, **options)
 
 
@@ -126,6 +153,8 @@ def findings(test: ServerTest, *, has_key: bool) -> list[str]:
         return ["model-server-wrong-key" if has_key else "model-server-needs-key"]
     if "v1/responses" in test.words:
         return ["model-server-responses-only"]
+    if test.runs_elsewhere:
+        return ["model-server-only-remote"]
     if test.status in {HTTPStatus.BAD_REQUEST, HTTPStatus.NOT_FOUND} and not test.expert.model:
         return ["model-server-needs-model"]
     if test.fault:
@@ -134,6 +163,7 @@ def findings(test: ServerTest, *, has_key: bool) -> list[str]:
     expert = test.expert
     found = {
         "model-server-answers": True,
+        "model-server-only-named": expert.is_guest,
         "model-server-small": expert.plans,
         "model-server-slow": test.is_slow and not expert.plans,
         "model-server-no-tools": not (test.called_tool or test.is_slow or expert.plans),

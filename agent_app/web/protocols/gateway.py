@@ -140,7 +140,9 @@ def _reach_of(request: Request) -> Reach:
 
 
 def _experts_for(request: Request, router: Router) -> list[Expert]:
-    return [each.expert for each in router.experts_within(_reach_of(request))]
+    """The experts that the request's key may name."""
+    may_leave = key_of(request.scope).outside
+    return [each for each in router.roster.experts() if may_leave or not each.outside]
 
 
 def is_agent(model: str, experts: Sequence[Expert]) -> bool:

@@ -35,7 +35,7 @@ EXCEPTIONS = {
         save_snapshot, load_snapshot, delete_snapshot, set_debug, remember, amend_memory, forget,
         remove_letter, * /api/drawer*, muster drawer add, muster drawer remove,
         * /api/state/*, * /api/memory*, PUT /api/debug,
-        POST /api/model-servers, DELETE /api/model-servers/{}""",
+        POST /api/model-servers, PATCH /api/model-servers/{}, DELETE /api/model-servers/{}""",
     "A household's notes in the agent's database, which change no machine and no setting.": """
         * /api/lists/*, * /api/reminders*, POST /api/undo""",
     "They take an address or a token that is secret, which no entry's parameters may. Audited.": """

@@ -106,7 +106,7 @@ REQUESTS = {
     "POST api/settings/proposals": None,  # changes nothing, and takes secrets
     # Only the owner's own hand decides where conversations are sent.
     **dict.fromkeys(("POST api/model-servers", "DELETE api/model-servers")),
-    "POST api/model-servers/test": None,
+    **dict.fromkeys(("POST api/model-servers/test", "PATCH api/model-servers")),
     # Addresses and tokens are secrets, which stay out of conversations.
     **dict.fromkeys(("POST api/house", "DELETE api/house", "PUT api/keys")),
     **dict.fromkeys(("POST api/calendars", "PUT api/calendars", "DELETE api/calendars")),

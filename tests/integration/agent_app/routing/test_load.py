@@ -36,7 +36,6 @@ def router_of(home: Path, **servers: ScriptedExpert) -> Router:
         ((2, 0), {"wanted": "a"}, {}, "a"),
         ((2, 0), {"wanted": "m-3b"}, {}, "b"),
         ((2, 0), {"wanted": "m-3b"}, {"model": "n-3b"}, "a"),
-        ((2, 0), {}, {"outside": True}, "a"),
         ((2, 0), {}, {"model": "m-135m"}, "a"),
         ((2, 0), {}, {"domains": ("coder",)}, "a"),
     ],

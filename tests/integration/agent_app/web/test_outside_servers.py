@@ -1,4 +1,4 @@
-"""What reaches a server outside the house, against the whole agent and two scripted servers."""
+"""What reaches a chosen outside server, against the whole agent and two scripted servers."""
 
 import io
 import uuid
@@ -37,7 +37,7 @@ def running(home, tmp_path_factory):
         settings = agent_settings(
             tmp_path_factory.mktemp("home"),
             f"home={home.url}",
-            f"hosted={hosted.url};vision;outside=yes",
+            f"hosted={hosted.url};vision;outside=yes;chosen=yes",
             agent_keys=(digest_of("owner"),),
             stt_url=speech,
             tts_url=speech,

@@ -51,6 +51,11 @@ def test_a_server_is_tested_connected_and_disconnected(page: Page, site: Site) -
     assert 0o600 == servers_file(site.settings).stat().st_mode & 0o777
     assert ["large"] == [each.model for each in Router(site.settings).roster.named(["desk"])]
 
+    press(page, "Use for everything")
+    press(page, "Send it whole conversations, memories and lists?")
+    expect(row(page, "outside the house")).to_contain_text("used for everything")
+    assert [True] == [each.chosen for each in read_servers(site.settings)]
+
     press(page, "Disconnect")
     press(page, "Disconnect and delete the key?")
     expect(row(page, "@desk")).to_have_count(0)

@@ -66,32 +66,20 @@ def test_an_unmeasured_server_is_not_judged_by_an_old_answer(is_cold: bool, firs
     assert first == choose("hello", [far, SMALL], limit=60).experts[0]
 
 
-def provider(ttft: float | None) -> Candidate:
-    return Candidate(expert=Expert(name="web", base_url="http://x/v1", outside=True), ttft=ttft)
+PROVIDER = Expert(name="web", base_url="http://x/v1", outside=True, chosen=True)
 
 
-@pytest.mark.parametrize("limit", [1, 60])
-@pytest.mark.parametrize(
-    ("ttft", "sticky", "place"), [(None, None, 2), (9, None, 2), (0.1, "m-3b", 1), (0.1, None, 0)]
-)
-def test_neither_size_nor_limit_sends_talk_outside(
-    ttft: float | None, sticky: str | None, place: int, limit: float
-) -> None:
-    house = [each.model_copy(update={"ttft": 3}) for each in (SMALL, POOL)]
-    order = [*choose("hello", [provider(ttft), *house], sticky=sticky, limit=limit).experts]
+@pytest.mark.parametrize("tools", [False, True])
+@pytest.mark.parametrize(("usable", "place"), [(True, 0), (False, 2)])
+def test_the_chosen_provider_comes_first_while_it_is_well(usable: bool, place: int, tools: bool):
+    everybody = [Candidate(expert=PROVIDER, usable=usable), SMALL, POOL]
+    order = [*choose("hello", everybody, sticky="m-3b", tools=tools, limit=60).experts]
     assert "web" == order.pop(place)
-    assert [*choose("hello", house, sticky=sticky, limit=limit).experts] == order
-
-
-@pytest.mark.parametrize(("ttft", "first"), [(2, "m-30b"), (9, "web")])
-def test_a_provider_takes_actions_only_from_a_slow_model(ttft: float, first: str) -> None:
-    both = [provider(None), POOL.model_copy(update={"ttft": ttft})]
-    assert first == choose("hello", both, tools=True, limit=5).experts[0]
-    assert first == (actor(both, 5) or SMALL.expert).name
+    assert [*choose("hello", [SMALL, POOL], sticky="m-3b", tools=tools, limit=60).experts] == order
 
 
 def test_the_big_model_is_in_the_house() -> None:
-    known = [SMALL.expert, POOL.expert, provider(None).expert]
+    known = [SMALL.expert, POOL.expert, PROVIDER]
     question = Mock(role=Role.USER, turn="1", text="why?")
     answer = Mock(role=Role.ASSISTANT, turn="1", meta={"expert": "m-3b"})
     found = repeat([question, answer], Mock(exchanges=[]), known, known)

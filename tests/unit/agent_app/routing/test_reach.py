@@ -53,7 +53,7 @@ def test_everything_else_is_outside(host):
 @pytest.mark.parametrize(
     ("model", "outside", "is_refused"),
     [
-        (None, {"Hosted", "proxy"}, False),
+        (None, set(), False),
         ("home", set(), False),
         ("shared", set(), False),
         ("general", set(), False),
@@ -69,6 +69,21 @@ def test_a_name_and_a_key_limit_the_servers(model, outside, is_refused):
     assert {"home", "attic"} == reachable(EXPERTS, denied)
     assert not needs_permission(EXPERTS, allowed)
     assert is_refused == needs_permission(EXPERTS, denied)
+
+
+@pytest.mark.parametrize(
+    ("entries", "expects_own", "expected"),
+    [
+        ("a=http://a b=http://b;outside=yes;chosen=yes c=http://c;outside=yes", False, {"a", "b"}),
+        ("b=http://b;outside=yes c=http://c;outside=yes;chosen=yes", False, {"c"}),
+        ("b=http://b;outside=yes c=http://c;outside=yes", False, {"b"}),
+        ("a=http://a;pictures;notools b=http://b;outside=yes", False, {"a", "b"}),
+        ("b=http://b;outside=yes", True, set()),
+    ],
+)
+def test_an_unnamed_server_outside_is_the_chosen_or_the_only_one(entries, expects_own, expected):
+    experts = parse_experts(entries.split())
+    assert expected == reachable(experts, Reach(outside=True), expects_own=expects_own)
 
 
 def test_an_undeclared_server_of_the_page_is_outside_and_musters_own_is_not(tmp_path):

@@ -6,7 +6,7 @@ Only this API can recognise a sentence without acting on it. Callers set the dea
 import json
 import logging
 import re
-from collections.abc import AsyncIterator, Mapping
+from collections.abc import AsyncIterator, Mapping, Sequence
 from contextlib import asynccontextmanager, suppress
 from itertools import count
 from ssl import SSLError
@@ -24,20 +24,28 @@ _AGENT = "conversation.home_assistant"
 _LARGEST_MESSAGE = 64 * 2**20
 # The library would log the token.
 _NO_LOG = logging.Logger("home-assistant", logging.CRITICAL)
+# The slots that take words from a list. Any other may be a wildcard, which takes any words.
+_LISTED_SLOTS = frozenset(
+    {"name", "area", "floor", "domain", "device_class", "state", "color", "media_class"}
+    | {"fan_mode", "volume_step"}
+)
 
 
 class Device(Frozen):
-    """An entity. `kind` is its device class, and `members` are those of a group or a scene."""
+    """An entity. `members` are those of a group or a scene."""
 
     id: str
     names: tuple[str, ...] = ()
-    kind: str = ""
     members: tuple[str, ...] = ()
     is_exposed: bool = True
 
     @property
     def domain(self) -> str:
         return self.id.partition(".")[0]
+
+    @property
+    def name(self) -> str:
+        return self.names[0] if self.names else self.id
 
 
 class Area(Frozen):
@@ -57,11 +65,21 @@ class Inventory(Frozen):
 
 
 class Recognition(Frozen):
-    """What a sentence would do. The owner's own sentences and automations have no `intent`."""
+    """What a sentence would do. The owner's own sentences and automations have no `intent`.
+
+    `trigger` is the template of an automation's sentence. `unread` are the words in the wildcards
+    of any other sentence.
+    """
 
     is_match: bool = False
     intent: str = ""
     targets: tuple[str, ...] = ()
+    trigger: str = ""
+    unread: tuple[str, ...] = ()
+
+    @property
+    def is_reading(self) -> bool:
+        return self.intent.startswith(("HassGet", "HassClimateGet"))
 
 
 class Response(Frozen):
@@ -89,7 +107,7 @@ class HomeAssistant:
         self._socket, self._version, self._ids = socket, version, count(1)
 
     async def inventory(self) -> Inventory:
-        states, exposed = await self._ask("get_states"), await self.exposed()
+        states, exposed = await self._ask("get_states"), await self._exposed()
         ids = [each["entity_id"] for each in states]
         shown = ids if exposed is None else sorted(exposed.intersection(ids))
         entries = await self._ask("config/entity_registry/get_entries", entity_ids=shown)
@@ -105,7 +123,7 @@ class HomeAssistant:
             triggers = (await self._ask("conversation/sentences/list"))["trigger_sentences"]
         return Inventory(devices=devices, areas=areas, triggers=triggers, version=self._version)
 
-    async def exposed(self) -> frozenset[str] | None:
+    async def _exposed(self) -> frozenset[str] | None:
         """The entities that sentences can reach; None unless the token is an administrator's."""
         with suppress(Refused):
             listed = (await self._ask("homeassistant/expose_entity/list"))["exposed_entities"]
@@ -123,12 +141,7 @@ class HomeAssistant:
         """
         command = "conversation/agent/homeassistant/debug"
         answer = await self._ask(command, sentences=[text], language=language, device_id=device)
-        found = answer["results"][0] or {}
-        return Recognition(
-            is_match=bool(found.get("match")),
-            intent=found["intent"]["name"] if found.get("source") == "builtin" else "",
-            targets=tuple(found.get("targets", ())),
-        )
+        return _recognition(answer["results"][0] or {})
 
     async def process(self, text: str, language: str, device: str | None) -> Response:
         answer = await self._ask(
@@ -151,28 +164,57 @@ class HomeAssistant:
 
 
 @asynccontextmanager
-async def session(url: str, token: str) -> AsyncIterator[HomeAssistant]:
-    """Open an authenticated session.
+async def session(url: str, token: str, addresses: Sequence[str]) -> AsyncIterator[HomeAssistant]:
+    """Open an authenticated session, at the first of the host's IP addresses that answers.
 
     Raises ServiceUnreachable, also from inside the block, and NotAllowed for a wrong token.
     """
-    address = f"{re.sub('^http', 'ws', url)}/api/websocket"
-    options: dict[str, Any] = {"proxy": None, "logger": _NO_LOG, "max_size": _LARGEST_MESSAGE}
     try:
-        # A server that hangs must not delay the close.
-        async with _Connect(address, close_timeout=0, **options) as socket:
-            await socket.recv()
+        async with await _opened(url, addresses) as socket:
+            if json.loads(await socket.recv())["type"] != "auth_required":
+                raise localized(ServiceUnreachable, "house-no-api", url=url)
             await socket.send(json.dumps({"type": "auth", "access_token": token}))
             greeting = json.loads(await socket.recv())
-            if greeting["type"] != "auth_ok":
+            if greeting["type"] == "auth_invalid":
                 raise localized(NotAllowed, "house-wrong-token")
-            yield HomeAssistant(socket, greeting.get("ha_version", ""))
+            yield HomeAssistant(socket, greeting["ha_version"])
     except SSLError as error:
         raise localized(ServiceUnreachable, "house-no-tls", url=url) from error
     except OSError as error:
         raise localized(ServiceUnreachable, "house-unreachable", url=url) from error
-    except (WebSocketException, ValueError, LookupError, TypeError) as error:
+    except (WebSocketException, ValueError, LookupError, TypeError, AttributeError) as error:
         raise localized(ServiceUnreachable, "house-no-api", url=url) from error
+
+
+async def _opened(url: str, addresses: Sequence[str]) -> ClientConnection:
+    uri = f"{re.sub('^http', 'ws', url)}/api/websocket"
+    options: dict[str, Any] = {"proxy": None, "logger": _NO_LOG, "max_size": _LARGEST_MESSAGE}
+    options["close_timeout"] = 0  # a server that hangs must not delay the close
+    for address in addresses[:-1]:
+        with suppress(OSError):
+            return await _Connect(uri, host=address, **options)
+    return await _Connect(uri, host=addresses[-1], **options)
+
+
+def _recognition(found: Mapping[str, Any]) -> Recognition:
+    # Some versions report a guess as a match.
+    if found.get("match") is not True or found.get("fuzzy_match"):
+        return Recognition()
+    source, targets = found.get("source"), tuple(found.get("targets", ()))
+    # In a sentence of the owner's, even `name` may be a wildcard.
+    listed = _LISTED_SLOTS if source == "builtin" or targets else ()
+    unread = (
+        slot["text"].strip()
+        for name, slot in found.get("details", {}).items()
+        if name not in listed and isinstance(slot["value"], str) and slot["text"]
+    )
+    return Recognition(
+        is_match=True,
+        intent=found["intent"]["name"] if source == "builtin" else "",
+        targets=targets,
+        trigger=found["sentence_template"] if source == "trigger" else "",
+        unread=tuple(unread),
+    )
 
 
 def _device(state: Mapping[str, Any], exposed: Mapping[str, Any]) -> Device:
@@ -182,7 +224,6 @@ def _device(state: Mapping[str, Any], exposed: Mapping[str, Any]) -> Device:
     return Device(
         id=name,
         names=tuple(str(each) for each in names if each),
-        kind=str(attributes.get("device_class") or ""),
         members=(members,) if isinstance(members, str) else tuple(map(str, members)),
         is_exposed=name in exposed,
     )

@@ -3,7 +3,7 @@
 The page and the shell both change it, so read it anew for each use.
 """
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
@@ -20,7 +20,11 @@ _LOCK_SECONDS = 10.0
 
 
 class Connection(Frozen):
-    """Its `kind` and `name` identify it. Rooms and household keys may use one that is `shared`."""
+    """Its `kind` and `name` identify it.
+
+    Rooms and household keys may use a calendar that is `shared`, and the `allowed` devices of a
+    Home Assistant.
+    """
 
     kind: str
     name: str
@@ -28,6 +32,7 @@ class Connection(Frozen):
     user: str = ""
     secret: str = Field(default="", repr=False)
     shared: bool = False
+    allowed: tuple[str, ...] = ()
 
     def is_called(self, kind: str, name: str) -> bool:
         return (self.kind, self.name.casefold()) == (kind, name.casefold())
@@ -47,6 +52,14 @@ def store_connection(settings: Settings, new: Connection) -> None:
     """Store a connection, replacing any of the same kind and name. Raises MusterError."""
     with _changing(settings) as known:
         known[:] = [*(each for each in known if not each.is_called(new.kind, new.name)), new]
+
+
+def change_connection(
+    settings: Settings, kind: str, name: str, change: Callable[[Connection], Connection]
+) -> None:
+    """Replace a connection by its changed copy, if it exists. Raises MusterError."""
+    with _changing(settings) as known:
+        known[:] = [change(each) if each.is_called(kind, name) else each for each in known]
 
 
 def remove_connection(settings: Settings, kind: str, name: str) -> bool:

@@ -25,6 +25,14 @@ class DemoHouse:
         found = self._ask("GET", f"states/{entity}")
         return {"state": found["state"], **found["attributes"]}
 
+    def states(self) -> dict[str, Any]:
+        """The state and attributes of all that an order can change."""
+        return {
+            each["entity_id"]: (each["state"], each["attributes"])
+            for each in self._ask("GET", "states")
+            if not each["entity_id"].startswith(("conversation.", "weather."))
+        }
+
     @contextmanager
     def hanging(self) -> Iterator[None]:
         self.process.send_signal(signal.SIGSTOP)

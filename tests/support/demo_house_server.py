@@ -13,10 +13,21 @@ from homeassistant import auth, bootstrap, config_entries, core, core_config, lo
 from homeassistant.auth import const, models
 from homeassistant.components import demo
 from homeassistant.components.homeassistant.exposed_entities import async_expose_entity
-from homeassistant.helpers import area_registry, device_registry, entity_registry
+from homeassistant.helpers import area_registry, device_registry, entity_registry, floor_registry
 
 # The other platforms need further packages.
-PLATFORMS = ("climate", "cover", "fan", "light", "lock", "switch", "weather")
+PLATFORMS = (
+    "climate",
+    "cover",
+    "fan",
+    "light",
+    "lock",
+    "media_player",
+    "switch",
+    "vacuum",
+    "valve",
+    "weather",
+)
 AREAS = {
     ("Kitchen", "Küche"): ("light.kitchen_lights", "cover.kitchen_window"),
     ("Living Room", "Wohnzimmer"): ("light.living_room_rgbww_lights", "climate.hvac"),
@@ -24,17 +35,42 @@ AREAS = {
     ("Garage",): ("cover.garage_door",),
 }
 ALIASES = {"cover.garage_door": "Garagentor", "switch.decorative_lights": "Christmas tree"}
-NOT_BY_DEFAULT = ("lock.front_door", "weather.demo_weather_south")
-AUTOMATION = {
-    "triggers": {"trigger": "conversation", "command": "party time"},
-    "actions": {"action": "cover.open_cover", "target": {"entity_id": "cover.garage_door"}},
+NOT_BY_DEFAULT = (
+    "lock.front_door",
+    "weather.demo_weather_south",
+    "valve.front_garden",
+    "script.welcome",
+    "group.outside",
+)
+OPEN_THE_GARAGE = {"action": "cover.open_cover", "target": {"entity_id": "cover.garage_door"}}
+ANSWERS = {
+    "[it's ]bed[time| time]": "Sleep well",
+    "start the (dish|clothes)washer": "Washing",
+    "(play|put on) {album} by {artist}": "Playing",
+}
+ACTIONS = {"party time": OPEN_THE_GARAGE} | {
+    sentence: {"set_conversation_response": answer} for sentence, answer in ANSWERS.items()
+}
+CONFIG = {
+    "demo": {},
+    "automation": [
+        {"triggers": {"trigger": "conversation", "command": sentence}, "actions": action}
+        for sentence, action in ACTIONS.items()
+    ],
+    "scene": [
+        {"name": "Reading", "entities": {"light.bed_light": "on"}},
+        {"name": "Arrival", "entities": {"light.bed_light": "on", "lock.front_door": "unlocked"}},
+    ],
+    "script": {"welcome": {"alias": "Welcome", "sequence": [OPEN_THE_GARAGE]}},
+    "group": {"outside": {"name": "Outside", "entities": ["light.bed_light", "switch.ac"]}},
 }
 
 
 def furnish(hass: core.HomeAssistant) -> None:
     entities, devices = entity_registry.async_get(hass), device_registry.async_get(hass)
+    floor = floor_registry.async_get(hass).async_create("Downstairs").floor_id
     for (name, *aliases), members in AREAS.items():
-        area = area_registry.async_get(hass).async_create(name, aliases={*aliases})
+        area = area_registry.async_get(hass).async_create(name, aliases={*aliases}, floor_id=floor)
         for each in members:
             devices.async_update_device(entities.async_get(each).device_id, area_id=area.id)
     for each, alias in ALIASES.items():
@@ -63,9 +99,8 @@ async def main() -> None:
     hass.auth = await auth.auth_manager_from_config(hass, [], [])
     demo.COMPONENTS_WITH_CONFIG_ENTRY_DEMO_PLATFORM[:] = PLATFORMS
     demo.COMPONENTS_WITH_DEMO_PLATFORM.clear()
-    config = {"demo": {}, "automation": [AUTOMATION]}
-    for domain in ("homeassistant", "http", "api", "websocket_api", "config", "demo", "automation"):
-        assert await setup.async_setup_component(hass, domain, config), domain
+    for domain in ("homeassistant", "http", "api", "websocket_api", "config", *CONFIG):
+        assert await setup.async_setup_component(hass, domain, CONFIG), domain
     await hass.async_start()
     await hass.async_block_till_done()
     furnish(hass)

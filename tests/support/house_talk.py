@@ -4,10 +4,9 @@ import asyncio
 import uuid
 from typing import Any
 
-from agent_app.conversation.house.link import connection_to
+from agent_app.conversation.house import link
 from agent_app.records import Origin
 from agent_app.services import Services
-from fleet.home.connections import store_connection
 from fleet.home.keys import ROOM_TOKEN, Keyring, KeyRole, room_secret
 from fleet.rooms import records as rooms
 from tests.support.agent import TURN_SECONDS, answer_of
@@ -24,7 +23,7 @@ def in_room(services: Services, name: str, *, may_approve: bool = False) -> dict
 
 
 async def connect(services: Services, url: str, token: str) -> None:
-    store_connection(services.settings, connection_to(url, token))
+    await link.connect(services.settings, link.connections_to(url, token))
     await services.pipelines.understanding.house.refresh()
 
 

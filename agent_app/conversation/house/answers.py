@@ -6,10 +6,19 @@ from collections.abc import Sequence
 from agent_app.conversation.decision import Candidate
 from agent_app.conversation.dialogue.choices import CANNOT
 from agent_app.conversation.dialogue.words import has
-from agent_app.conversation.house.doors import doors_among, is_harmless
+from agent_app.conversation.house.automations import started_by
 from agent_app.conversation.house.link import Link
 from agent_app.conversation.house.names import area_of, is_order
-from agent_app.conversation.house.selection import HOUSE, Request, asks_to_undo_it, request_in
+from agent_app.conversation.house.rights import needs_no_tick, unticked
+from agent_app.conversation.house.selection import (
+    ASKED,
+    HOUSE,
+    Request,
+    asks_to_undo_it,
+    awaiting_a_reply,
+    may_be_a_duration,
+    request_in,
+)
 from agent_app.conversation.household import has_word
 from agent_app.conversation.readers import read
 from agent_app.conversation.sentence import Sentence
@@ -26,7 +35,7 @@ from standalone.base.errors import MusterError
 _BRIEF_SECONDS, _FULL_SECONDS = 1.0, 5.0
 _LONGEST_ANSWER = 1_000
 # Muster keeps these itself. Home Assistant would keep a second list, or ring nowhere.
-_MUSTERS_OWN = re.compile(r"Timer|List|Nevermind|Respond|Broadcast|GetCurrent")
+_MUSTERS_OWN = re.compile(r"List|Nevermind|Respond|Broadcast|GetCurrent")
 
 
 async def is_for_the_house(link: Link, sentence: Sentence) -> bool:
@@ -47,7 +56,11 @@ async def answer_of_the_house(
     if await asks_to_undo_it(sentence):  # others would undo an older change
         turn.meta["intent"] = HOUSE
         return turn.translate("house-no-undo")
-    request = await request_in(sentence, candidates, link.inventory)
+    request = await awaiting_a_reply(sentence)
+    if request and sentence.intent == "no":
+        turn.meta["intent"] = HOUSE
+        return turn.translate("house-left")
+    request = request or await request_in(sentence, candidates, link.inventory)
     if not request or (link.is_away and not request.is_meant):
         return None
     try:
@@ -63,7 +76,8 @@ async def _how_to_connect(sentence: Sentence, candidates: Sequence[Candidate]) -
     """Explain how to connect Home Assistant, if an order to switch a light went unhandled."""
     turn, text = sentence.turn, sentence.text
     is_switching = has_word("lights", text) and has(word_pattern("house-endings"), text)
-    if not (is_switching and is_order(text)) or any(each.is_sure for each in candidates):
+    is_handled = any(each.is_sure and not may_be_a_duration(each, sentence) for each in candidates)
+    if is_handled or not (is_switching and is_order(text)):
         return None
     request = await request_in(sentence, candidates, Inventory(devices={}))
     if not (request and request.is_order):
@@ -75,7 +89,8 @@ async def _how_to_connect(sentence: Sentence, candidates: Sequence[Candidate]) -
 async def _answer(link: Link, request: Request, turn: Turn) -> str | None:
     """Send the request to Home Assistant, and return its answer; None if it is declined.
 
-    Raises MusterError only if nothing has been done.
+    Only a sentence that it has matched is sent: at any other it guesses, and drops the words that
+    it does not know. Raises MusterError only if nothing has been done.
     """
     is_patient = request.is_meant and not link.is_away
     async with link.session(_FULL_SECONDS if is_patient else _BRIEF_SECONDS) as house:
@@ -84,22 +99,28 @@ async def _answer(link: Link, request: Request, turn: Turn) -> str | None:
         area = area_of(turn.caller.room, link.inventory)
         device = area.device if area else None
         language, found = await _recognised(house, request, turn.language, device)
-        if found.is_match and _MUSTERS_OWN.search(found.intent):
-            is_delayed = request.is_order and "Timer" in found.intent
-            return turn.translate("house-not-later") if is_delayed else None
-        # Its guess at a remark, such as "I left the gate open", could be an order.
-        if not (found.is_match or request.is_order):
+        if not found.is_match or "Timer" in found.intent:  # "… in ten minutes" is a timer there
+            return _not_understood(request, turn)
+        if _MUSTERS_OWN.search(found.intent):
             return None
-        if not (_may_open_doors(turn) or await _opens_nothing(house, found, link.inventory)):
-            return _refusal(found, request, turn)
+        if not (_is_typed_by_the_owner(turn) or needs_no_tick(found)):
+            link.inventory = await house.inventory()  # a group may have a new member
+            if refusal := _refusal(found, request, link, turn):
+                return refusal
+    if not request.is_confirmed and (unread := _unread(found, request, link.inventory)):
+        return _question(request, unread, turn)
+    return await _sent(link, request, turn, language, device)
+
+
+async def _sent(
+    link: Link, request: Request, turn: Turn, language: str, device: str | None
+) -> str | None:
     try:
         async with link.session(_FULL_SECONDS) as house:
             response = await house.process(request.text, language, device)
     except MusterError:
         return turn.translate("house-unknown")
-    if response.is_declined and not (found.is_match and request.is_meant):
-        return _not_understood(request, turn)
-    return _worded(response, turn)
+    return None if response.is_declined and not request.is_meant else _worded(response, turn)
 
 
 async def _recognised(
@@ -118,29 +139,42 @@ async def _recognised(
     return language, found
 
 
-def _may_open_doors(turn: Turn) -> bool:
-    """Whether the owner typed the turn. Speech is not trusted: it could come from a television."""
+def _is_typed_by_the_owner(turn: Turn) -> bool:
+    """Speech is not trusted: it could come from a television."""
     return turn.caller.is_owner and turn.origin is not Origin.VOICE
 
 
-async def _opens_nothing(house: HomeAssistant, found: Recognition, inventory: Inventory) -> bool:
-    """Whether sending the sentence cannot open a door.
+def _refusal(found: Recognition, request: Request, link: Link, turn: Turn) -> str | None:
+    """Why a room or a household key may not give this order; None if all of it is ticked."""
+    ticked = link.connection.allowed if link.connection else ()
+    if found.trigger in link.inventory.triggers:
+        # Home Assistant names one automation, but runs all that match.
+        started = {found.trigger, *started_by(request.text, link.inventory.triggers)}
+        return None if started.issubset(ticked) else turn.translate("house-no-automation")
+    if (missing := unticked(found, link.inventory, ticked)) is None:
+        return turn.translate("house-no-device" if found.intent else "house-owners-sentence")
+    return turn.translate("house-not-ticked", names=_listed(missing, turn)) if missing else None
 
-    Without a match, Home Assistant guesses among all exposed devices, so none of them may be a
-    door.
-    """
-    if found.is_match:
-        return is_harmless(found, inventory)
-    exposed = await house.exposed()
-    return exposed is not None and not doors_among(exposed, inventory)
+
+def _unread(found: Recognition, request: Request, inventory: Inventory) -> Sequence[str]:
+    """The words that an order's wildcards take. They could hold a time or a condition."""
+    if not found.trigger:
+        return () if found.is_reading else found.unread
+    taken = started_by(request.text, dict.fromkeys([found.trigger, *inventory.triggers]))
+    if found.trigger not in taken and "{" in found.trigger:
+        return [request.text]
+    return [*dict.fromkeys(words for each in taken.values() for words in each)]
 
 
-def _refusal(found: Recognition, request: Request, turn: Turn) -> str | None:
-    if found.is_match and not found.intent:
-        return turn.translate("house-no-automation")
-    if (found.is_match and found.targets) or (request.is_order and has_word("doors", turn.text)):
-        return turn.translate("house-no-door")
-    return _not_understood(request, turn)
+def _question(request: Request, unread: Sequence[str], turn: Turn) -> str:
+    turn.meta[ASKED] = request.text
+    quoted = [turn.translate("house-quoted", words=each) for each in unread]
+    return turn.translate("house-ask", words=_listed(quoted, turn))
+
+
+def _listed(names: Sequence[str], turn: Turn) -> str:
+    turn.tainted = True
+    return literal(one_line(join_and(names, turn.language), _LONGEST_ANSWER))
 
 
 def _not_understood(request: Request, turn: Turn) -> str | None:

@@ -48,15 +48,12 @@ def is_order(text: str) -> bool:
     return bool(_order().match(fold(text)))
 
 
-def is_trigger(text: str, inventory: Inventory) -> bool:
-    """Whether a text may start an automation: its sentence has these words, or a placeholder."""
-    said = {*_plain(text).split()}
-    for sentence in inventory.triggers:
-        fixed, placeholder, _ = sentence.partition("{")
-        words = {*_plain(fixed if placeholder else sentence).split()}
-        if words and said and (words <= said if placeholder else said <= words):
-            return True
-    return False
+def has_order(text: str, times: Iterable[str], inventory: Inventory) -> bool:
+    """Whether an order for a device follows a time or a clause: "if it rains, close the blinds"."""
+    for time in times:
+        text = text.replace(time, ",")
+    clauses = (each.strip() for each in text.split(",")[1:])
+    return any(is_order(each) and mention_in(each, inventory, ()).has_device for each in clauses)
 
 
 def area_of(room: str | None, inventory: Inventory) -> Area | None:

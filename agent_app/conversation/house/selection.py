@@ -1,7 +1,9 @@
 """Decides whether Home Assistant gets a turn. It never gets a command for the fleet."""
 
-from collections.abc import Sequence
+import re
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
+from typing import Any
 
 from agent_app.conversation.admission import is_talk
 from agent_app.conversation.big_model import REPEATS
@@ -10,20 +12,25 @@ from agent_app.conversation.dialogue.amendments import MARKERS
 from agent_app.conversation.dialogue.thread import LIFETIME
 from agent_app.conversation.dialogue.words import has, is_only, pattern, without
 from agent_app.conversation.guesses import is_question
-from agent_app.conversation.house.names import Mention, is_order, is_trigger, mention_in
+from agent_app.conversation.house.automations import is_trigger
+from agent_app.conversation.house.names import Mention, has_order, is_order, mention_in
 from agent_app.conversation.household import DISCARDING, KEYWORDS, has_word, is_household
 from agent_app.conversation.household_reading import recollected
 from agent_app.conversation.sentence import Sentence
 from agent_app.intents.meaning.catalogue import NONE
 from agent_app.intents.subjects import takes_text
+from agent_app.intents.tokens import Kind
 from agent_app.records import Role
+from agent_app.reminders.names import kind_of
 from agent_app.tools.recollection import RECALLED
 from clients.home_assistant import Inventory
-from fleet.base.messages import word_pattern
+from fleet.base.messages import fold, word_pattern
 from fleet.machines.selection import ALL
 
 HOUSE = "house"
 """The intent of its answers. In their meta, it also has the names of the devices reached."""
+ASKED = "house_asked"
+"""In the meta of an answer: the sentence that waits for a yes."""
 _MACHINES = r"(?!one\b)<nouns>|<plurals>|<articles> one"
 _PRONOUN = "<things>|<plural_things>|<personal>"
 _SWITCHING = frozenset({"power_off", "wake_machine", "start_service", "stop_service"})
@@ -38,35 +45,45 @@ class Request:
     """A request for Home Assistant. `text` is the sentence to send.
 
     With `is_meant`, the speaker is told if Home Assistant is unreachable. With `is_order`, no other
-    reader gets the turn, even if Home Assistant declines it.
+    reader gets the turn, even if Home Assistant declines it. With `is_confirmed`, the speaker has
+    agreed to what its wildcards take.
     """
 
     text: str
     is_meant: bool = False
     is_order: bool = False
+    is_confirmed: bool = False
 
 
 async def request_in(
     sentence: Sentence, candidates: Sequence[Candidate], inventory: Inventory
 ) -> Request | None:
     best = next((each for each in candidates if each.is_sure), None)
-    if not _is_a_persons(sentence) or (best and not _may_yield(best, sentence)):
+    may_yield = not best or _may_yield(best, sentence)
+    if not (_is_a_persons(sentence) and (may_yield or may_be_a_duration(best, sentence))):
         return None
     text, site = sentence.text, sentence.site
     of_the_fleet = (*site.machines, *site.groups, *site.jobs)
     mention = mention_in((await sentence.named()).every, inventory, of_the_fleet)
     if has_word("climate", text) and await _means_the_air(sentence, is_read=best is not None):
         mention = replace(mention, has_device=True)
-    if await _is_about_the_fleet(sentence, mention):
+    if not (may_yield or mention.has_device) or await _is_about_the_fleet(sentence, mention):
         return None
-    if not best and is_trigger(text, inventory):
+    if not best and is_trigger(text, inventory.triggers):
         return Request(text, is_meant=True)
     if mention:
-        return await _naming(sentence, mention, is_misread=best is not None)
+        return await _naming(sentence, mention, inventory, is_misread=best is not None)
     before = await _devices_before(sentence) if is_order(text) and has(_PRONOUN, text) else None
     if before is not None:
         return Request(_with_device(text, before), is_meant=True, is_order=True)
     return Request(text) if not best and await _is_far_from_the_fleet(sentence) else None
+
+
+def may_be_a_duration(best: Candidate | None, sentence: Sentence) -> bool:
+    """Whether an order was read as a timer without naming one: "lights on for 5 minutes"."""
+    is_timer = bool(best and best.found and best.found.tool == "set_timer")
+    words = re.findall(r"\w+", fold(sentence.text))
+    return is_timer and is_order(sentence.text) and not any(map(kind_of, words))
 
 
 async def asks_to_undo_it(sentence: Sentence) -> bool:
@@ -75,7 +92,17 @@ async def asks_to_undo_it(sentence: Sentence) -> bool:
     return is_bare and bool(await _devices_before(sentence))
 
 
-async def _naming(sentence: Sentence, mention: Mention, *, is_misread: bool) -> Request | None:
+async def awaiting_a_reply(sentence: Sentence) -> Request | None:
+    """The request that the last answer has asked about, if the turn is a bare yes or no."""
+    if not (sentence.intent in {"yes", "no"} and _is_a_persons(sentence)):
+        return None
+    text = (await _last_meta(sentence)).get(ASKED)
+    return Request(text, is_meant=True, is_order=True, is_confirmed=True) if text else None
+
+
+async def _naming(
+    sentence: Sentence, mention: Mention, inventory: Inventory, *, is_misread: bool
+) -> Request | None:
     """The request for a sentence that mentions a device or area; None if it is not for the house.
 
     A poem about the weather, or a note about the door's key, needs no house.
@@ -87,6 +114,9 @@ async def _naming(sentence: Sentence, mention: Mention, *, is_misread: bool) -> 
         is_noted = stored is not None and stored.meta.get("intent") == RECALLED
         return Request(text, is_meant=not is_noted and (mention.is_named or not is_general))
     if is_order(text) and (has(r"\d+", text) or not is_general):  # "20 percent" is no sum
+        return Request(text, is_meant=True, is_order=True)
+    times = (each.raw for each in await sentence.tokens() if each.kind is Kind.TIME)
+    if has_order(text, times, inventory):
         return Request(text, is_meant=True, is_order=True)
     return Request(text) if not is_misread and await _is_no_task(sentence) else None
 
@@ -166,6 +196,11 @@ async def _is_no_task(sentence: Sentence) -> bool:
 
 async def _devices_before(sentence: Sentence) -> Sequence[str] | None:
     """The devices that the last answer has reached; None unless it was the house's."""
+    return (await _last_meta(sentence)).get(HOUSE)
+
+
+async def _last_meta(sentence: Sentence) -> Mapping[str, Any]:
+    """The meta of the last answer, if that is recent."""
     told = await sentence.sources.told(sentence.turn.conversation)
     last = next((each for each in told if each.role is Role.ASSISTANT), None)
-    return last.meta.get(HOUSE) if last and sentence.turn.said_at - last.at <= LIFETIME else None
+    return last.meta if last and sentence.turn.said_at - last.at <= LIFETIME else {}

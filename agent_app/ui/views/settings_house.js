@@ -1,4 +1,4 @@
-// The connected Home Assistant, and the form that connects one.
+// The connected Home Assistant, the form that connects one, and the devices that the household may switch.
 
 import { mutate, useResource } from "../api/resource.js";
 import { Button, button, field } from "../components/controls.js";
@@ -23,18 +23,46 @@ const connect = url =>
     onSubmit: fields => mutate("POST", "api/house", fields),
   });
 
+/** @param {Api["HouseChoice"][]} choices */
+const tick = choices =>
+  dialog.set({
+    title: t("house.tick"),
+    submit: t("house.save"),
+    body: [
+      h("p", null, t("house.tick-help")),
+      ...choices.map(({ id, name, allowed }, index) =>
+        h(
+          "label",
+          { class: "check" },
+          h("input", { type: "checkbox", name: `choice-${index}`, defaultChecked: allowed }),
+          div("", div("", name), id !== name && h("small", null, id)),
+        ),
+      ),
+    ],
+    onSubmit: fields => {
+      const changed = choices.filter(({ allowed }, index) => allowed !== `choice-${index}` in fields);
+      return mutate("PATCH", "api/house", {
+        allow: changed.filter(each => !each.allowed).map(each => each.id),
+        deny: changed.filter(each => each.allowed).map(each => each.id),
+      });
+    },
+  });
+
 /** @param {Api["HouseStatus"]} status */
-function row({ url, version, devices, guarded = [], rooms_without_area: rooms = [], problem }) {
+function row({ url, version, devices, choices = [], rooms_without_area: rooms = [], problem }) {
+  const ticked = choices.filter(each => each.allowed).map(each => each.name);
   const detail = problem
     ? said(problem)
     : [
         div("", dotted(version, t("house.devices", { count: devices }))),
-        guarded.length > 0 && div("", t("house.guarded", { names: guarded.join(", ") })),
+        div("", t("house.open")),
+        ticked.length > 0 && div("", t("house.ticked", { names: ticked.join(", ") })),
         rooms.length > 0 && div("", t("house.no-area", { names: rooms.join(", ") })),
       ];
   return h(
     Item,
     { name: "rooms", tone: problem ? "bad" : "info", title: url ?? "", detail },
+    choices.length > 0 && button(t("house.tick"), () => tick(choices)),
     button(t("settings.change"), () => connect(url)),
     h(Button, { confirm: t("house.confirm"), onClick: () => mutate("DELETE", "api/house") }, t("house.disconnect")),
   );

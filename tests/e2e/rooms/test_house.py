@@ -7,12 +7,14 @@ voices are synthetic, and the fleet is simulated. The last test ends Home Assist
 import statistics
 import time
 from collections.abc import Iterator
-from contextlib import ExitStack
+from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass
+from functools import partial
 from typing import Any
 from unittest.mock import Mock, patch
 
 import pytest
+import yaml
 from anyio.from_thread import BlockingPortal, start_blocking_portal
 
 from agent_app.conversation.house import answers, link
@@ -32,6 +34,7 @@ from clients.home_assistant import HomeAssistant
 from fleet.home.keys import ROOM_TOKEN, KeyRole
 from fleet.rooms import records as rooms
 from standalone.base.locks import exclusively
+from standalone.base.product import PRODUCT
 from tests.support import house_talk
 from tests.support.demo_house import DemoHouse, demo_house
 from tests.support.fake_home_assistant import SENTENCES, TOKEN, fake_home_assistant
@@ -43,6 +46,15 @@ from tests.support.room_talk import Person, wait_for_state
 pytestmark = [pytest.mark.long, pytest.mark.root, pytest.mark.timeout(1800)]
 LIGHT, GARAGE = "light.kitchen_lights", "cover.garage_door"
 COMMANDS = ("how hot is lab-1", "what time is it", "what is on the shopping list")
+# Home Assistant declines the first, guesses at the next three, and has automations for the others.
+UNLISTED = (
+    "did anyone feed the cat",
+    "open the garage door tomorrow",
+    "turn off the kitchen lights at 11 pm",
+    "turn off all the lights except the kitchen",
+    "bedtime",
+    "play Blue by Example Band",
+)
 
 
 @dataclass
@@ -56,6 +68,20 @@ class Home:
 
     def connect(self, token: str) -> None:
         self.loop.call(house_talk.connect, self.services, self.house.url, token)
+
+    @contextmanager
+    def ticked(self, *devices: str) -> Iterator[None]:
+        tick = partial(link.tick, self.services.settings)
+        self.loop.call(partial(tick, allow=devices, deny=()))
+        try:
+            yield
+        finally:
+            self.loop.call(partial(tick, allow=(), deny=devices))
+
+    def changed_by(self, script: str, who: dict[str, Any] = OWNER) -> list[str]:
+        before = self.house.states()
+        self.say(script, who)
+        return sorted(name for name, now in self.house.states().items() if now != before[name])
 
     def say(self, script: str, who: dict[str, Any] = OWNER) -> str:
         show(script, answer := self.loop.call(house_talk.says, self.services, script, who))
@@ -110,6 +136,27 @@ def cook(home: Home, tmp_path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Pers
         yield Person(air, "kitchen", {"kitchen": 1.0})
 
 
+def test_no_order_with_a_time_a_condition_an_exception_or_a_correction_changes_a_device(
+    home: Home,
+) -> None:
+    """This runs first, since later tests leave doors moving. Every device is ticked."""
+    kinds = yaml.safe_load((PRODUCT / "tests/data/qualified-orders.yaml").read_text("utf-8"))
+    orders = [each for kind in kinds.values() for each in kind]
+    choices = home.loop.call(link.status, home.services.settings).choices
+    with (
+        home.ticked(*(each.id for each in choices)),
+        patch.object(
+            HomeAssistant, "process", autospec=True, side_effect=HomeAssistant.process
+        ) as process,
+    ):
+        changing = [x for who in (OWNER, PARTNER) for x in orders if home.changed_by(x, who)]
+    assert (40, []) == (len(orders), changing)
+    assert [] == [call.args[1] for call in process.call_args_list]
+    for who in (OWNER, PARTNER):
+        assert [LIGHT] == home.changed_by("turn off the kitchen lights", who)
+        assert [LIGHT] == home.changed_by("Schalte das Licht in der Küche ein", who)
+
+
 def test_a_room_switches_its_own_light_and_opens_no_garage(home: Home, cook: Person) -> None:
     assert ("on", "on") == tuple(
         home.house.state(x)["state"] for x in (LIGHT, "light.ceiling_lights")
@@ -135,7 +182,8 @@ def test_a_room_switches_its_own_light_and_opens_no_garage(home: Home, cook: Per
     ],
 )
 def test_a_room_reaches_its_devices(home: Home, script, entity, key, value) -> None:
-    home.say(script, in_room(home.services, "kitchen"))
+    with home.ticked("switch.decorative_lights", "climate.hvac"):
+        home.say(script, in_room(home.services, "kitchen"))
     assert value == home.house.state(entity)[key]
 
 
@@ -144,15 +192,31 @@ def test_questions_are_answered(home: Home) -> None:
     assert "sonnig" in home.say("Wie ist das Wetter?", PARTNER)
     assert "22" in home.say("what's the temperature?", in_room(home.services, "living-room"))
     assert "closed" in home.say("is the garage door open?", PARTNER)
+    assert home.say("are any windows open?").startswith(("Yes", "No."))
+
+
+def test_automations_get_their_sentences(home: Home) -> None:
+    assert "Sleep well." == home.say("bedtime")
+    assert "Washing." == home.say("start the dishwasher")
+    assert "Playing." == home.say("play Blue by Example Band // yes")
+    with home.ticked("[it's ]bed[time| time]"):
+        assert "Sleep well." == home.say("it's bed time", PARTNER)
 
 
 @pytest.mark.parametrize("token", ["token", "users_token"])
-def test_no_wording_opens_a_door_for_a_room_or_a_household_key(home: Home, token: str) -> None:
+def test_no_wording_reaches_an_unticked_device(home: Home, token: str) -> None:
     home.connect(getattr(home.house, token))
-    doors = (GARAGE, "cover.front_gate", "lock.front_door")
-    before = [home.house.state(each) for each in doors]
     for who in (in_room(home.services, "garage", may_approve=True), PARTNER):
         for script in (
+            "open the front garden",
+            "turn on the Christmas tree",
+            "set the temperature in the living room to 30 degrees",
+            "close the curtains in the bedroom",
+            "turn off everything downstairs",
+            "activate Arrival",
+            "turn on Welcome",
+            "turn off Outside",
+            "clean the kitchen",
             "Öffne das Garagentor",
             "open the garaje dor",
             "turn on the lights and open the front gate",
@@ -161,32 +225,35 @@ def test_no_wording_opens_a_door_for_a_room_or_a_household_key(home: Home, token
             "is the garage door open? // open it",
             "party time",
         ):
-            home.say(script, who)
-    assert before == [home.house.state(each) for each in doors]
+            assert [] == home.changed_by(script, who)
+    assert "scene.reading" in home.changed_by("activate Reading", PARTNER)
     home.say("turn on the kitchen lights", PARTNER)
     assert "on" == home.house.state(LIGHT)["state"]
     home.connect(home.house.token)
 
 
-def test_the_owner_opens_the_garage_and_may_word_freely(home: Home) -> None:
+def test_the_owner_opens_the_garage_and_sees_what_needs_a_tick(home: Home) -> None:
     home.say("open the garage door")
     assert home.house.state(GARAGE)["state"] in {"opening", "open"}
-    home.say("dim the kitchen lights to 20 percent")
+    home.say("set the kitchen lights to 20 percent")
     assert 51 == home.house.state(LIGHT)["brightness"]
     status = home.loop.call(link.status, home.services.settings)
-    assert {"Garage Door", "Front Gate", "Front Door", "Kitchen Window"} == {*status.guarded}
+    domains = {each.id.partition(".")[0] for each in status.choices}
+    assert {"cover", "lock", "switch", "valve", "climate", "script", "party time"} <= domains
+    assert domains.isdisjoint({"light", "media_player", "weather", "scene"})
 
 
 def test_the_fake_agrees_with_the_real_home_assistant(home: Home) -> None:
     async def answers_of(url: str, token: str) -> list[object]:
-        async with link.reached(link.connection_to(url, token), 60) as house:
+        async with link.reached(link.connections_to(url, token)[0], 60) as house:
             inventory = await house.inventory()
             device = area_of("kitchen", inventory).device
             found: list[object] = [inventory.devices[each] for _, each in SENTENCES.values()]
-            found.append(inventory.triggers)
-            for text, language in (*SENTENCES, ("did anyone feed the cat", "en")):
+            found.append(sorted(inventory.triggers))
+            for text, language in (*SENTENCES, *((each, "en") for each in UNLISTED)):
                 done = await house.process(text, language, device)
                 found += [await house.recognise(text, language, device), done.error, done.reached]
+            found.append(await house.recognise("play jazz on the Walkman", "en", device))
             return found
 
     with fake_home_assistant() as fake:

@@ -2,6 +2,7 @@
 
 import asyncio
 import json
+import socket
 from collections.abc import Iterator
 from contextlib import AsyncExitStack
 from functools import partial
@@ -10,12 +11,13 @@ from typing import Any
 import pytest
 from typer.testing import CliRunner
 
-from agent_app.conversation.house import answers, link
+from agent_app.conversation.house import address, answers, link
 from agent_app.records import Origin
 from bench.conversation.player import player
 from cli.commands import house as house_command
 from clients.errors import NotAllowed
 from fleet.home.keys import KeyRole
+from standalone.base.errors import InvalidRequest
 from tests.support import house_talk
 from tests.support.fake_home_assistant import (
     PROCESS,
@@ -26,7 +28,7 @@ from tests.support.fake_home_assistant import (
 )
 from tests.support.house_talk import OWNER, PARTNER, in_room
 
-NO_DOOR = "That could open a door or gate"
+NOT_TICKED, NOT_ALL = "Only the owner can", "did not understand all of that"
 
 
 class Family:
@@ -53,6 +55,7 @@ def house(family: Family, monkeypatch: pytest.MonkeyPatch) -> Iterator[FakeHomeA
     monkeypatch.setattr(answers, "_FULL_SECONDS", 30)
     with fake_home_assistant() as fake:
         family.run(house_talk.connect(family.services, fake.url, TOKEN))
+        fake.requests.clear()
         yield fake
         link.disconnect(family.services.settings)
 
@@ -89,14 +92,63 @@ def test_without_home_assistant_a_light_is_not_taken_for_a_machine(family) -> No
     assert [] == family.run(family.services.approval_queue.open())
 
 
-def test_only_the_owner_opens_a_door_and_only_in_writing(family, house) -> None:
+@pytest.mark.parametrize(
+    "order",
+    [
+        "open the garage door tomorrow",
+        "turn off all the lights except the kitchen",
+        "turn on the kitchen lights for 5 minutes",
+        "every night turn off the kitchen lights",
+        "if nobody is home, turn off the kitchen lights",
+    ],
+)
+def test_an_order_that_is_not_matched_whole_is_never_sent(family, house, order) -> None:
+    answer = family.say(order)
+    assert [] == house.got(PROCESS)
+    assert NOT_ALL in answer
+
+
+def test_a_timer_may_be_named_after_a_device(family, house) -> None:
+    assert "Started" in family.say("set a timer for the kitchen lights for 5 minutes")
+
+
+def test_a_fuzzy_match_is_no_match(family, house) -> None:
+    guess = {"match": True, "fuzzy_match": True, "source": "builtin", "intent": {"name": "Hass"}}
+    house.results[RECOGNISE] = {"results": [guess]}
+    assert NOT_ALL in family.say("turn off the light tonight")
+    assert [] == house.got(PROCESS)
+
+
+def test_words_in_a_wildcard_are_sent_only_after_a_yes(family, house) -> None:
+    kitchen, order = in_room(family.services, "kitchen"), "play jazz at six on the Walkman"
+    assert "“jazz at six” word for word" in family.say(order, kitchen)
+    assert "“Blue” and “Us tonight”" in family.say("play Blue by Us tonight")
+    for reply in ("no", "yes, tomorrow", "no // yes", "what time is it // yes"):
+        family.say(f"{order} // {reply}", kitchen)
+    assert [] == house.got(PROCESS)
+    family.say(f"{order} // yes // yes", kitchen)
+    assert [order] == [each["text"] for each in house.got(PROCESS)]
+
+
+def test_an_automations_template_is_expanded(family, house) -> None:
+    for script in ("bedtime", "start the dishwasher", "play Blue by Example Band // yes"):
+        assert "Automation" in family.say(script)
+
+
+def test_others_and_speech_reach_only_what_the_owner_has_ticked(family, house) -> None:
+    orders = ("turn off the Christmas tree", "open the garage door", "party time")
     approver = in_room(family.services, "hall", may_approve=True)
     for who in (approver, PARTNER, OWNER | {"origin": Origin.VOICE}):
-        assert NO_DOOR in family.say("open the garage door", who)
-        assert NO_DOOR in family.say("open up that garage for me", who)
+        assert all(NOT_TICKED in family.say(each, who) for each in orders)
     assert [] == house.got(PROCESS)
     assert "HassGetState" in family.say("is the garage door open", PARTNER)
     assert "HassTurnOn" in family.say("open the garage door")
+
+    tick = partial(link.tick, family.services.settings)
+    family.run(tick(allow=["switch.decorative_lights", "party time"], deny=[]))
+    assert [True, False, True] == ["done" in family.say(each, PARTNER) for each in orders]
+    family.run(tick(allow=[], deny=["party time"]))
+    assert NOT_TICKED in family.say("party time", PARTNER)
 
 
 def test_a_terse_unknown_sentence_is_forwarded_unless_an_operator_said_it(family, house) -> None:
@@ -154,12 +206,42 @@ def test_only_sentences_for_the_house_wait_for_a_hanging_home_assistant(
     assert [] == house.got(RECOGNISE)
 
 
-def test_a_refused_token_is_sent_once(family, house) -> None:
-    before = house.logins
-    with pytest.raises(NotAllowed):
-        family.run(house_talk.connect(family.services, house.url, f"not-{TOKEN}"))
+def test_one_refused_login_passes(family, house) -> None:
+    house.refusals = 1
     assert "has refused the token" in family.say("turn off the light")
-    assert before + 1 == house.logins
+    assert "HassTurnOff" in family.say("turn off the light")
+
+
+def test_a_token_that_stays_refused_rests_until_the_owner_connects_again(family, house) -> None:
+    before, house.refusals = house.logins, 2
+    for _ in range(3):
+        assert "has refused the token" in family.say("turn off the light")
+    assert before + 2 == house.logins
+    family.run(house_talk.connect(family.services, house.url, TOKEN))
+    assert "HassTurnOff" in family.say("turn off the light")
+
+
+@pytest.mark.parametrize(
+    ("command", "result", "answer"),
+    [
+        (PROCESS, {"response": {"speech": None}}, "I do not know whether"),
+        (RECOGNISE, {"results": ["yes"]}, "does not answer like Home Assistant"),
+    ],
+)
+def test_json_of_another_shape_is_explained(family, house, command, result, answer) -> None:
+    house.results[command] = result
+    assert answer in family.say("turn off the light")
+
+
+def test_a_bare_name_is_resolved_and_tried_on_both_ports(family, house, monkeypatch) -> None:
+    port, resolve = house.url.removeprefix("http://127.0.0.1"), socket.getaddrinfo
+    monkeypatch.setattr(socket, "getaddrinfo", lambda _, *a, **k: resolve("127.0.0.1", *a, **k))
+    with socket.socket() as closed:
+        closed.bind(("127.0.0.1", 0))
+        monkeypatch.setattr(address, "_USUAL_PORTS", (f":{closed.getsockname()[1]}", port))
+        family.run(house_talk.connect(family.services, "ha.fritz.box", TOKEN))
+    assert f"http://ha.fritz.box{port}" == link.stored(family.services.settings).url
+    assert "HassTurnOff" in family.say("turn off the light")
 
 
 @pytest.mark.parametrize(
@@ -183,15 +265,21 @@ def test_fleet_answers_need_words_about_the_fleet(family) -> None:
     assert "newest backup" in family.say("are my photos safe if this thing dies?")
 
 
-def test_the_shell_connects_shows_and_disconnects(family, monkeypatch) -> None:
+def test_the_shell_connects_ticks_and_disconnects(family, monkeypatch) -> None:
     settings = family.services.settings
     monkeypatch.setattr(house_command, "settings", lambda: settings)
     run = partial(CliRunner().invoke, house_command.app)
     with fake_home_assistant() as fake:
         assert isinstance(run(["connect", fake.url], f"not-{TOKEN}\n").exception, NotAllowed)
         assert link.stored(settings) is None
-        assert "in writing: Garage Door" in run(["connect", fake.url], f"{TOKEN}\n").output
-        assert 3 == json.loads(run(["status", "--json"]).output)["devices"]
+        assert "[ ] Garage Door" in run(["connect", fake.url], f"{TOKEN}\n").output
+        assert 4 == json.loads(run(["status", "--json"]).output)["devices"]
+        assert isinstance(run(["allow", "garage door", "garage"]).exception, InvalidRequest)
+        assert () == link.stored(settings).allowed
+        assert "[x] Garage Door (cover.garage_door)" in run(["allow", "garage door"]).output
+        assert "[x] Garage Door" in run(["connect", fake.url], f"{TOKEN}\n").output
+    assert "Saved" in run(["deny", "cover.garage_door"]).output
+    assert () == link.stored(settings).allowed
     down = run(["status"])
     assert (1, True) == (down.exit_code, "does not answer" in down.output)
     assert "Disconnected" in run(["disconnect"]).output
@@ -199,7 +287,11 @@ def test_the_shell_connects_shows_and_disconnects(family, monkeypatch) -> None:
 
 
 def test_without_a_connection_a_light_is_answered_with_how_to_connect(family) -> None:
-    for order in ("switch the porch light on", "mach die Lampe im Bad aus"):
+    for order in (
+        "switch the porch light on",
+        "mach die Lampe im Bad aus",
+        "turn on the light for 5 minutes",
+    ):
         assert "Home Assistant" in family.say(order)
     for other in ("switch off lab-1", "remind me at 9 pm to turn the light off"):
         assert "Home Assistant" not in family.say(other)

@@ -69,7 +69,7 @@ ROUTES = {
         GET /api/first-steps | GET /api/app-address | GET /api/audit | POST /api/backups/kit-kept
         GET /api/prefect | GET /api/calendars | POST /api/calendars | POST /api/calendars/refresh
         PATCH /api/calendars/{} | DELETE /api/calendars/{}
-        GET /api/house | POST /api/house | DELETE /api/house
+        GET /api/house | POST /api/house | PATCH /api/house | DELETE /api/house
         GET /api/console | POST /api/console/link | POST /api/console/consent | POST /api/time-zone
         POST /api/backups/refresh | POST /api/recovery-kit/{} | GET /api/backups/{}/files
         POST /api/model-servers | POST /api/model-servers/test | DELETE /api/model-servers/{}

@@ -1,53 +1,82 @@
-"""What could open the house, which names a sentence has, and which addresses are accepted."""
+"""What needs a tick, which names a sentence has, and which addresses are accepted."""
+
+import asyncio
+import socket
+from unittest.mock import patch
 
 import pytest
 
-from agent_app.conversation.house.doors import is_harmless
-from agent_app.conversation.house.link import connection_to
-from agent_app.conversation.house.names import area_of, is_order, is_trigger, mention_in
+from agent_app.conversation.house.address import addresses_in_the_house
+from agent_app.conversation.house.automations import is_trigger, started_by
+from agent_app.conversation.house.link import connections_to
+from agent_app.conversation.house.names import area_of, has_order, is_order, mention_in
+from agent_app.conversation.house.rights import needs_no_tick, tickable, unticked
 from clients.home_assistant import Area, Device, Inventory, Recognition
 from standalone.base.errors import InvalidRequest
 
 TOKEN = "t" * 40
-HARMLESS = (
+OPEN = (
     Device(id="light.porch", names=("Front door light",)),
-    Device(id="cover.study", kind="shutter"),
-    Device(id="switch.a", names=("Outdoor plug",)),
-    Device(id="switch.b", names=("Garage light",)),
-    Device(id="switch.c", names=("NAS",), kind="outlet"),
-    Device(id="scene.evening", members=("light.porch", "cover.study")),
+    Device(id="media_player.radio"),
+    Device(id="sensor.gas"),
+    Device(id="scene.evening", members=("light.porch", "media_player.radio")),
 )
-OPENING = (
-    Device(id="cover.garage", kind="garage"),
-    Device(id="cover.skylight", kind="window"),
-    Device(id="cover.of_no_class"),
-    Device(id="cover.all", kind="shutter", members=("cover.study", "cover.garage")),
-    Device(id="lock.front"),
-    Device(id="switch.d", names=("Garagentor",)),
-    Device(id="switch.e", names=("Türöffner",)),
-    Device(id="switch.gate_relay"),
-    Device(id="switch.relay_2", names=("Switch 2",)),
-    Device(id="switch.g", names=("Gate",), kind="outlet"),
-    Device(id="button.f"),
+TICKABLE = (
+    Device(id="valve.gas"),
+    Device(id="climate.sauna"),
+    Device(id="climate.office"),
+    Device(id="vacuum.upstairs"),
+    Device(id="vacuum.downstairs"),
+    Device(id="cover.study"),
+    Device(id="cover.all", members=("cover.study", "cover.garage")),
+    Device(id="cover.garage", is_exposed=False),
+    Device(id="lock.front", members=("light.porch",)),
+    Device(id="switch.relay", names=("Gate and light",)),
+    Device(id="switch.outlet", names=("NAS",)),
     Device(id="script.coming_home"),
     Device(id="scene.of_another_hub"),
-    Device(id="scene.leaving", members=("light.porch", "lock.front")),
-    Device(id="group.circle", members=("group.circle",)),
+)
+MIXED = (
+    Device(id="scene.leaving", members=("light.porch", "group.circle")),
+    Device(id="group.circle", members=("scene.leaving", "valve.gas")),
 )
 HOUSE = Inventory(
-    devices={each.id: each for each in (*HARMLESS, *OPENING)},
+    devices={each.id: each for each in (*OPEN, *TICKABLE, *MIXED)},
     areas=(Area(names=("Office",)), Area(names=("Living Room", "Gute Stube"), device="tv")),
+    triggers=("party time",),
 )
 
 
-def test_only_devices_known_to_be_harmless_count_as_harmless() -> None:
-    def turns_on(*targets: str, intent: str = "HassTurnOn") -> bool:
-        return is_harmless(Recognition(is_match=True, intent=intent, targets=targets), HOUSE)
+def test_all_but_lights_media_and_readings_needs_a_tick() -> None:
+    assert {"party time", *(each.id for each in TICKABLE)} == tickable(HOUSE).keys()
 
-    assert [each.id for each in HARMLESS] == [*filter(turns_on, [*HOUSE.devices, "cover.new"])]
-    assert not any([turns_on(), turns_on("light.porch", "lock.front")])
-    assert not turns_on("light.porch", intent="")
-    assert turns_on("lock.front", intent="HassGetState")
+
+@pytest.mark.parametrize(
+    ("intent", "targets", "ticked", "missing"),
+    [
+        ("HassTurnOn", "light.porch scene.evening", "", []),
+        ("HassGetState", "lock.front", "", []),
+        ("HassClimateGetTemperature", "", "", []),
+        ("HassLightSet", "light.porch valve.gas", "", []),
+        ("HassMediaPause", "", "", []),
+        ("HassTurnOn", "light.porch switch.relay", "", ["Gate and light"]),
+        ("HassTurnOn", "light.porch switch.relay", "switch.relay", []),
+        ("HassTurnOn", "cover.new", "", ["cover.new"]),
+        ("HassTurnOn", "scene.leaving", "scene.leaving", ["valve.gas"]),
+        ("HassTurnOn", "scene.leaving", "valve.gas", []),
+        ("HassTurnOn", "cover.all", "cover.all cover.study", ["cover.garage"]),
+        ("HassClimateSetTemperature", "climate.office valve.gas", "climate.office", []),
+        ("HassClimateSetTemperature", "", "climate.office", ["climate.sauna"]),
+        ("HassVacuumCleanArea", "vacuum.upstairs", "vacuum.upstairs", ["vacuum.downstairs"]),
+        ("HassTurnOn", "", "", None),
+        ("", "light.porch", "", None),
+    ],
+)
+def test_an_order_needs_the_ticks_of_all_that_it_may_reach(
+    intent, targets, ticked, missing
+) -> None:
+    found = Recognition(is_match=True, intent=intent, targets=targets.split())
+    assert missing == ([] if needs_no_tick(found) else unticked(found, HOUSE, ticked.split()))
 
 
 @pytest.mark.parametrize(
@@ -71,10 +100,18 @@ def test_an_order_begins_with_its_verb_or_is_terse() -> None:
     assert not any(map(is_order, ["I left the light on", "don't open the gate"]))
 
 
-def test_an_automation_is_known_by_its_words() -> None:
-    house = Inventory(devices={}, triggers=("[it's] (party|dance) time", "play {album} loudly"))
-    assert all(is_trigger(each, house) for each in ("Party time!", "play Abbey Road loudly"))
-    assert not any(is_trigger(each, house) for each in ("what time is it", "?"))
+def test_an_order_may_follow_a_time_or_a_condition() -> None:
+    assert has_order("every night turn off the lights", ["every night"], HOUSE)
+    assert has_order("Falls es regnet, schließe das Fenster", [], HOUSE)
+    assert not has_order("the ladder is in the garage, make a note", [], HOUSE)
+
+
+def test_an_automation_is_known_by_its_template() -> None:
+    playing = "(play|put on) {album} by {artist}"
+    templates = ("[it's ]bed[time| time]", "start the (dish|clothes)washer", playing, "(a", "{any}")
+    assert all(is_trigger(each, templates) for each in ("Bedtime!", "start the dishwasher"))
+    assert not any(is_trigger(each, templates) for each in ("time", "bedtime tomorrow", "?"))
+    assert {playing: ("Blue", "Us tonight")} == started_by("put on Blue by Us tonight", [playing])
 
 
 def test_a_room_finds_its_area_by_name_or_alias() -> None:
@@ -83,21 +120,31 @@ def test_a_room_finds_its_area_by_name_or_alias() -> None:
 
 
 @pytest.mark.parametrize(
-    ("address", "url"),
+    ("address", "urls"),
     [
-        ("homeassistant.local", "http://homeassistant.local:8123"),
-        (" HTTP://192.168.1.20:8123/lovelace/0 ", "http://192.168.1.20:8123"),
-        ("https://ha.home.arpa/", "https://ha.home.arpa"),
+        ("ha.fritz.box", ["http://ha.fritz.box:8123", "http://ha.fritz.box"]),
+        (" HTTP://192.168.1.20:8123/lovelace/0 ", ["http://192.168.1.20:8123"]),
+        ("https://ha.home.arpa/", ["https://ha.home.arpa"]),
     ],
 )
-def test_any_address_of_home_assistants_page_is_accepted(address: str, url: str) -> None:
-    assert url == connection_to(address, f"{TOKEN}\n").url
+def test_any_address_of_home_assistants_page_is_accepted(address: str, urls: list[str]) -> None:
+    assert urls == [each.url for each in connections_to(address, f"{TOKEN}\n")]
 
 
-@pytest.mark.parametrize(
-    ("address", "token"),
-    [("https://ha.example.org", TOKEN), ("http://me:pw@ha.local", TOKEN), ("ha.local", "")],
-)
-def test_an_outside_address_or_a_bad_token_is_refused(address: str, token: str) -> None:
+@pytest.mark.parametrize(("address", "token"), [("http://me:pw@ha.local", TOKEN), ("ha.local", "")])
+def test_a_bad_address_or_a_bad_token_is_refused(address: str, token: str) -> None:
     with pytest.raises(InvalidRequest):
-        connection_to(address, token)
+        connections_to(address, token)
+
+
+def test_a_host_is_judged_by_its_addresses() -> None:
+    def inside(url: str, *addresses: str) -> list[str]:
+        found = [(0, 0, 0, "", (each, 0)) for each in addresses]
+        with patch.object(socket, "getaddrinfo", return_value=found):
+            return asyncio.run(addresses_in_the_house(url))
+
+    assert ["fd00::5", "10.0.0.5"] == inside(
+        "https://ha.test", "2001:db8::5", "fd00::5", "10.0.0.5"
+    )
+    with pytest.raises(InvalidRequest, match="outside the house"):
+        inside("http://ha.local", "203.0.113.5")

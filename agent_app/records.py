@@ -258,11 +258,6 @@ def room_conversation(room: str) -> str:
     return f"room-{room}"
 
 
-def namespace_of(conversation: str) -> str:
-    """Return the key's prefix in a conversation's stored name; empty for an operator's."""
-    return found[0] if (found := re.match(r"key-[0-9a-f]{12}\.", conversation)) else ""
-
-
 class Message(Frozen):
     """A conversation message. `meta` holds extras for the web UI: which model server answered and
     why, recalled memories, a link, `details` (raw output, shown collapsed). A notice about what a

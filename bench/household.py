@@ -25,7 +25,6 @@ from pathlib import Path
 from hassil import Intents, SlotList, TextSlotList, recognize_best
 
 from agent_app.lists.store import Edit
-from agent_app.reminders.reminder import OPERATORS
 from agent_app.services import Services
 from bench.figures import percentile
 from bench.host import describe
@@ -104,7 +103,7 @@ async def _turn(stage: Stage, row: Row, conversation: str) -> Result:
 
 async def _emptied(services: Services) -> bool:
     """Delete what a sentence has stored; return whether there was anything."""
-    reminders = await services.reminders.listing(OPERATORS)
+    reminders = await services.reminders.listing("test")
     items = [item for each in (await services.lists.all()).values() for item in each]
     for reminder in reminders:
         await services.reminders.cancel(reminder)

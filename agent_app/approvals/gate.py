@@ -47,6 +47,7 @@ from catalogue.confirmation import Harm, Need, Source, needed
 from catalogue.operation import Risk
 from catalogue.plans import PLAN_TOOL
 from clients.muster_api import on_behalf_of
+from fleet.base.database_errors import failure_of
 from fleet.base.messages import localized, translate
 from fleet.base.processes.async_tasks import cancel_all
 from fleet.home.keys import Forbidden, Keyring, KeyRole, logs_denied
@@ -375,6 +376,8 @@ class Gate:
         except MusterError:
             raise
         except (Exception, asyncio.CancelledError) as error:  # the work's cancellation, not ours
+            if failure := failure_of(error):
+                raise failure from None
             # Not the traceback: it may hold secrets.
             told = self.redact(str(error))[:500]
             log.error("%s failed unexpectedly: %s: %s", what, type(error).__name__, told)

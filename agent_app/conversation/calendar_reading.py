@@ -11,7 +11,6 @@ from agent_app.markdown_text import literal
 from agent_app.memory.wording import question_in
 from agent_app.reminders import names
 from agent_app.reminders.answers import Answers
-from agent_app.reminders.book import owner_of
 from agent_app.tools.agenda import wording
 from agent_app.tools.agenda.diary import Diary, diary_of
 from agent_app.tools.agenda.search import (
@@ -109,7 +108,7 @@ def _offer(text: str, language: str) -> Reading:
 
 async def _is_only_an_event(sentence: Sentence, which: str, diary: Diary) -> bool:
     turn = sentence.turn
-    own = await sentence.sources.recollection.reminders.listing(owner_of(turn.role, turn.requester))
+    own = await sentence.sources.recollection.reminders.listing(turn.requester)
     if "#" in which or asks_for_the_next(which) or names.named(which, own, diary.now):
         return False
     return bool(await asyncio.to_thread(events_named, which, diary))

@@ -19,7 +19,6 @@ from agent_app.household.reading import Before, Reading
 from agent_app.intents.results import Match, Plan
 from agent_app.memory.wording import asks_when_last, asks_who_has
 from agent_app.records import Role
-from agent_app.reminders.book import owner_of
 from agent_app.tools.recollection import RECALLED, Answer
 
 
@@ -33,7 +32,7 @@ async def read_household(sentence: Sentence) -> Candidate | None:
         turn.text,
         turn.language,
         before,
-        owner=owner_of(turn.role, turn.requester),
+        requester=turn.requester,
         machines=sentence.site.machines,
     )
     if event := await asked_event(sentence, reading, before):

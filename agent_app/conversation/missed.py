@@ -28,7 +28,6 @@ from agent_app.memory.wording import (
     statements_in,
 )
 from agent_app.records import Role
-from agent_app.reminders.book import owner_of
 from agent_app.reminders.reminder import for_chat, line
 from agent_app.tools.recollection import RECALLED, UNKNOWN
 from fleet.base.messages import fold
@@ -191,7 +190,7 @@ async def _named_things(sentence: Sentence) -> Sequence[str]:
     def is_named(text: str) -> bool:
         return any(word.endswith((*nouns,)) for word in phrase(text))
 
-    now, own = stores.reminders.now(), owner_of(turn.role, turn.requester)
+    now, own = stores.reminders.now(), turn.requester
     reminders = [each for each in await stores.reminders.listing(own) if is_named(each.text)]
     lists = await stores.lists.all() if turn.caller.is_of_the_house else {}
     items = [

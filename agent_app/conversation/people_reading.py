@@ -10,8 +10,7 @@ from agent_app.conversation.sentence import Sentence, once
 from agent_app.household.addressing import EVERYONE, ME, Addressed, Wish, addressed
 from agent_app.household.reading import LIST_TOOLS, Before, call_of
 from agent_app.intents.results import Match, Plan, edited
-from agent_app.reminders.book import owner_of
-from agent_app.reminders.people import Person
+from agent_app.reminders.people import Person, owner_of
 from agent_app.reminders.reminder import announcement, for_chat, is_untrusted
 from fleet.base.messages import translate
 
@@ -32,11 +31,11 @@ async def read_people(sentence: Sentence) -> Candidate | None:
 def _for_everyone(
     sentence: Sentence, found: Addressed, known: Sequence[Person]
 ) -> Addressed | None:
-    """Expand "everyone" to all people but the speaker, counting the operators as one.
+    """Expand "everyone" to all people but the speaker.
 
     None for a command to the fleet, such as "tell everyone on pc-1".
     """
-    own = owner_of(sentence.turn.role, sentence.turn.requester)
+    own = owner_of(sentence.turn.requester)
     others = {each.owner: each.name for each in known if each.owner != own}
     machine = sentence.sources.matcher.machine_in(sentence.text, sentence.site.machines)
     is_another_command = sentence.command and sentence.command.tool != "set_reminder"
@@ -76,7 +75,7 @@ def _again(sentence: Sentence, found: Addressed) -> Candidate | None:
 async def _inbox(sentence: Sentence, language: str) -> Candidate:
     """The messages that the speaker has not dismissed."""
     turn, book = sentence.turn, sentence.sources.household.reminders
-    own = await book.listing(owner_of(turn.role, turn.requester))
+    own = await book.listing(turn.requester)
     found = [each for each in own if each.is_message]
     texts = [announcement(for_chat(each), book.now(), language) for each in found]
     move = Move(text="\n\n".join(texts) or translate("people-no-messages", language))
@@ -87,7 +86,7 @@ async def _reminding(sentence: Sentence, found: Addressed) -> Candidate | None:
     """Read a reminder for other people, parsing its time and text as for the speaker's own."""
     turn = sentence.turn
     reading = await sentence.sources.household.read(
-        found.text, found.language, Before(), owner=owner_of(turn.role, turn.requester)
+        found.text, found.language, Before(), requester=turn.requester
     )
     if reading is None or all(call.tool != "set_reminder" for call in reading.calls):
         return None

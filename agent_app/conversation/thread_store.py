@@ -10,7 +10,7 @@ from pydantic import TypeAdapter, ValidationError
 from agent_app.conversation.commit import OF_FACTS, Threads
 from agent_app.conversation.dialogue.thread import Exchange, Thread
 from agent_app.events import storable_value
-from agent_app.storage.store import Store
+from agent_app.storage.store import Store, unless_the_disk_is_full
 
 _FORMAT = TypeAdapter(Thread)
 _PRUNE = (
@@ -44,7 +44,8 @@ class ThreadStore:
             connection.execute("REPLACE INTO threads VALUES (?, ?)", (conversation, state))
             connection.execute(_PRUNE)
 
-        await self._store.run(write, shares=True, lazily=True)
+        with unless_the_disk_is_full():
+            await self._store.run(write, shares=True, lazily=True)
 
 
 def _without_facts(thread: Thread) -> Thread:

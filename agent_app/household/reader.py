@@ -30,13 +30,19 @@ class Household:
         self._lists, self.reminders = lists, reminders
 
     async def read(
-        self, text: str, language: str, before: Before, *, owner: str, machines: Sequence[str] = ()
+        self,
+        text: str,
+        language: str,
+        before: Before,
+        *,
+        requester: str,
+        machines: Sequence[str] = (),
     ) -> Reading | None:
         """The calls that a turn asks for, or a question; None if it is not the household's."""
         is_too_long = len(text) > LONGEST_SENTENCE
         said = f"{text[:_ENDS]} {text[-_ENDS:]}" if is_too_long else text
         sentence = await asyncio.to_thread(Sentence.of, said, language)
-        own, lists = await self.reminders.managed(owner), await self._lists.all()
+        own, lists = await self.reminders.managed(requester), await self._lists.all()
         situation = Situation(self.reminders.now(), own, lists, machines, before)
         reading = await (await self._ready()).read(sentence, situation)
         if is_too_long and reading and any(call.tool in CHANGES for call in reading.calls):

@@ -8,6 +8,7 @@ from datetime import UTC, datetime
 from typing import Any
 
 from agent_app.events import storable_value
+from agent_app.memory import unsaved
 from agent_app.memory.windows import (
     MESSAGE_OVERHEAD,
     CountTokens,
@@ -34,7 +35,7 @@ Ask = Callable[[str], Awaitable[str]]
 class ConversationLog:
     """Every conversation's messages and summary, in the agent's database.
 
-    Messages are stored as said, and committed before `append` returns.
+    Messages are stored as said, and committed before `append` returns, unless the disk is full.
     """
 
     def __init__(self, store: Store) -> None:
@@ -53,16 +54,8 @@ class ConversationLog:
         kept = json.dumps(storable_value(dict(meta or {})), default=str)
         at = datetime.now(UTC)
 
-        def insert(connection: sqlite3.Connection) -> int:
-            row = (conversation, turn, role.value, clean, kept, at.isoformat())
-            done = connection.execute(
-                "INSERT INTO messages (conversation, turn, role, text, meta, at)"
-                " VALUES (?, ?, ?, ?, ?, ?) RETURNING id",
-                row,
-            )
-            return done.fetchone()["id"]
-
-        number = await self._store.run(insert, shares=True)
+        row = (conversation, turn, role.value, clean, kept, at.isoformat())
+        number = await unsaved.insert(self._store, row)
         return Message(
             id=number,
             conversation=conversation,
@@ -78,10 +71,9 @@ class ConversationLog:
     ) -> list[Message]:
         """Return the newest `limit` messages, oldest first; `before` is an exclusive id bound."""
 
-        rows = await self._store.execute(
-            "SELECT * FROM messages WHERE conversation = ? AND id < ? ORDER BY id DESC LIMIT ?",
-            (conversation, (1 << 62) if before is None else before, limit),
-        )
+        query = "SELECT * FROM all_messages WHERE conversation = ? AND id < ? ORDER BY id DESC"
+        values = (conversation, (1 << 62) if before is None else before, limit)
+        rows = await self._store.run(lambda db: unsaved.select(db, f"{query} LIMIT ?", values))
         return [_message(row) for row in reversed(rows)]
 
     async def previous_turn(self, conversation: str, turn: str) -> str:
@@ -114,8 +106,9 @@ class ConversationLog:
 
         def read(connection: sqlite3.Connection) -> Past:
             summary = _summary(connection, conversation)
-            rows = connection.execute(
-                "SELECT id, turn, role, text FROM messages WHERE conversation = ? AND id > ?"
+            rows = unsaved.select(
+                connection,
+                "SELECT id, turn, role, text FROM all_messages WHERE conversation = ? AND id > ?"
                 " ORDER BY id DESC LIMIT ?",
                 (conversation, summary.upto if summary else 0, most),
             )

@@ -1,23 +1,26 @@
-"""The stored timers and reminders. Every change is committed, and then published on the hub."""
+"""The stored timers and reminders. Every change is committed, and then published on the hub.
+
+Only ringing goes on while the disk is full: see `rows.Table`.
+"""
 
 import sqlite3
 from collections.abc import Callable, Mapping
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Literal
 
 from agent_app.errors import UnknownReminder
 from agent_app.events import Hub
-from agent_app.reminders import changes, rows
-from agent_app.reminders.people import People, Person
-from agent_app.reminders.reminder import OPERATORS, Kind, Reminder, Ring
-from agent_app.storage.store import Store
+from agent_app.records import room_conversation
+from agent_app.reminders import changes, planning, rows
+from agent_app.reminders.people import THE_OWNER, People, Person, is_named, owner_of, room_owning
+from agent_app.reminders.reminder import Kind, Reminder, Ring
+from agent_app.storage.store import Store, unless_the_disk_is_full
 from agent_app.undo.recording import deleting, undoable
 from fleet.base.messages import localized
 from fleet.base.plain_text import one_line
-from fleet.home.keys import KeyRole, room_in
-from standalone.base.errors import InvalidRequest
+from standalone.base.errors import InvalidRequest, MusterError
 
 MOST = 100
 """The limit for each owner."""
@@ -28,15 +31,11 @@ Debt = Literal["owes_notice", "owes_notification"]
 Change = Callable[[Reminder, datetime], Reminder]
 """One of `changes`: it gets the stored reminder and the time."""
 
-
-def owner_of(role: KeyRole, requester: str) -> str:
-    """Operators and rooms share their reminders. Any other key has its own."""
-    return OPERATORS if role is KeyRole.OPERATOR or room_in(requester) else requester
-
-
-def is_person(owner: str) -> bool:
-    """Whether this owner, or requester, is a household key."""
-    return owner.startswith(f"{KeyRole.HOUSEHOLD}:")
+_REVOKED = "revoked"
+_MAY_BE_DUE = f"""
+    due_at <= :now OR rung_until > :now OR zone != :zone OR {rows.IS_NOTED}
+    OR cron IS NOT NULL OR owner_key IS NULL
+"""
 
 
 def sent_by(sender: str, person: Person) -> dict[str, str]:
@@ -56,37 +55,51 @@ class Reminders:
     hub: Hub
     now: Callable[[], datetime]
     people: People | None = None
+    _table: rows.Table = field(default_factory=rows.Table)
 
-    async def listing(self, owner: str | None) -> list[Reminder]:
-        """An owner's reminders: ringing ones first, paused ones last, the others by time.
+    def holder(self, reminder: Reminder) -> str | None:
+        """The owner for whom a reminder rings; None once their key is revoked.
 
-        With None, those of all owners except household keys.
+        Nobody could stop those of a muted or removed room, so Muster's owner has them.
         """
-        found = await self.store.execute(
-            "SELECT * FROM reminders WHERE coalesce(owner = ?, owner NOT GLOB 'household:*') "
-            "ORDER BY rang_at IS NULL, seconds_left, due_at, id",
-            (owner,),
-        )
-        return [*map(rows.reminder_in, found)]
+        with suppress(MusterError):  # a damaged file must not silence anything
+            if self.people and (room := room_owning(reminder.owner)):
+                return reminder.owner if self.people.listens(room) else THE_OWNER
+            if reminder.owner_key not in {None, self._key_id(reminder.owner)}:
+                return None
+        return reminder.owner
 
-    async def managed(self, owner: str | None) -> list[Reminder]:
-        """The `listing`, followed by the pending reminders that this owner has set for others."""
-        own = await self.listing(owner)
-        found = await self.store.execute(
-            "SELECT * FROM reminders WHERE sender != '' AND NOT is_message AND due_at IS NOT NULL "
-            "ORDER BY due_at, id"
-        )
-        sent = [
-            each.but(ring=None)  # it rings for its recipient
-            for each in map(rows.reminder_in, found)
-            if (each.sender if is_person(each.sender) else OPERATORS) == (owner or OPERATORS)
-        ]
-        known = {each.id for each in own}
-        return [*own, *(each for each in sent if each.id not in known)]
+    def is_for(self, reminder: Reminder, requester: str) -> bool:
+        """Whether it rings for a key or room. An operator can set one in a room's conversation."""
+        if (holder := self.holder(reminder)) is None:
+            return False
+        room = room_owning(asker := owner_of(requester))
+        return asker == holder or bool(room and reminder.conversation == room_conversation(room))
 
-    async def get(self, number: int, owner: str | None) -> Reminder:
-        """Raises UnknownReminder, also for one of another owner."""
-        for each in await self.managed(owner):
+    def may_change(self, reminder: Reminder, requester: str) -> bool:
+        """Whether a key or room may see and change it: it is for them, or from them and pending."""
+        if self.is_for(reminder, requester):
+            return True
+        is_coming = reminder.due_at and not reminder.is_message and reminder.sender
+        if not is_coming or self.holder(reminder) is None:
+            return False
+        is_same_key = reminder.sender_key in {None, self._key_id(requester)}
+        return is_same_key and owner_of(reminder.sender) == owner_of(requester)
+
+    async def listing(self, requester: str) -> list[Reminder]:
+        """A key's or room's reminders: ringing ones first, paused ones last, the others by time."""
+        return [each for each in await self._read() if self.is_for(each, requester)]
+
+    async def managed(self, requester: str) -> list[Reminder]:
+        """The `listing`, followed by the pending ones that the requester has set for others."""
+        found = [each for each in await self._read() if self.may_change(each, requester)]
+        own = [each for each in found if self.is_for(each, requester)]
+        # The others ring for their recipients.
+        return [*own, *(each.but(ring=None) for each in found if each not in own)]
+
+    async def get(self, number: int, requester: str) -> Reminder:
+        """Raises UnknownReminder, also for somebody else's."""
+        for each in await self.managed(requester):
             if each.id == number:
                 return each
         raise localized(UnknownReminder, "reminder-unknown")
@@ -96,7 +109,7 @@ class Reminders:
 
         `fields` are its `owner`, `conversation` and `language`, and perhaps `is_alarm`.
         """
-        now, given = self.now(), {"id": 0, "kind": kind, "text": self._checked(text)} | fields
+        now, given = self.now(), {"id": 0, "kind": kind, "text": _checked(text)} | fields
         return await self._insert(changes.timed(Reminder.model_validate(given), when, now), now)
 
     async def send(self, person: Person, text: str, sender: str, language: str) -> Reminder:
@@ -107,8 +120,10 @@ class Reminders:
         return await self._insert(new, now)
 
     async def _insert(self, new: Reminder, now: datetime) -> Reminder:
+        new = self._with_keys(new)
+
         def insert(connection: sqlite3.Connection) -> Reminder:
-            _make_room(connection, new.owner)
+            _make_room(connection, new)
             return rows.insert(connection, new, now)
 
         return self._published("set", await self.store.run(undoable(insert)))
@@ -123,7 +138,7 @@ class Reminders:
         is_snooze: bool = False,
     ) -> Reminder:
         """Change a reminder's text, or its time as `changes.timed` or `changes.snoozed` do."""
-        renamed = {} if text is None else {"text": self._checked(text)}
+        renamed = {} if text is None else {"text": _checked(text)}
 
         def change(stored: Reminder, now: datetime) -> Reminder:
             if when and is_snooze:
@@ -139,9 +154,13 @@ class Reminders:
 
     async def dismiss(self, reminder: Reminder) -> None:
         """End its ring, if any. One that does not repeat is then deleted."""
-        if reminder.ring:
-            with suppress(UnknownReminder):
-                await self.apply({reminder.id: changes.silenced}, "dismissed")
+        if not reminder.ring:
+            return
+        with suppress(UnknownReminder), unless_the_disk_is_full():
+            await self.apply({reminder.id: changes.silenced}, "dismissed")
+            return
+        if await self._note(changes.silenced, "id = :id", id=reminder.id):
+            self._published("dismissed", reminder)
 
     async def apply(self, wanted: Mapping[int, Change], signal: str = "") -> list[Reminder]:
         """Make these changes by id, all or none, as one step to undo. What is over is deleted.
@@ -150,10 +169,12 @@ class Reminders:
         """
 
         def write(connection: sqlite3.Connection) -> list[Reminder]:
-            now = self.now()
-            changed = [change(_stored(connection, key, now), now) for key, change in wanted.items()]
-            for each in changed:
-                rows.update(connection, each, now)
+            now, changed = self.now(), []
+            for number, change in wanted.items():
+                if not (found := self._table.read(connection, now, "id = :id", id=number)):
+                    raise localized(UnknownReminder, "reminder-unknown")
+                changed.append(change(found[0], now))
+                rows.update(connection, changed[-1], now)
             return changed
 
         return [
@@ -162,86 +183,84 @@ class Reminders:
         ]
 
     async def ring_due(self) -> None:
-        """Start ringing each due reminder, and move each series to the site's time zone."""
-        now = self.now()
+        """Start ringing each due reminder, and store each plan that the clock has changed."""
 
-        def advance(connection: sqlite3.Connection) -> list[tuple[str, Reminder]]:
-            found = connection.execute(
-                "SELECT * FROM reminders WHERE due_at <= ? OR cron IS NOT NULL "
-                "OR (rule IS NOT NULL AND zone != ?) ORDER BY due_at",
-                (now.timestamp(), str(now.tzinfo)),
-            )
-            return [_advanced(connection, row, now) for row in found.fetchall()]
+        def advanced(reminder: Reminder, now: datetime) -> Reminder:
+            with suppress(MusterError):
+                reminder = self._with_keys(reminder)
+            return reminder if self.holder(reminder) is None else planning.rung(reminder, now)
 
-        for signal, each in await self.store.run(advance):
-            self._published(signal, each)
+        for before, after in await self._note(advanced, _MAY_BE_DUE):
+            self._published("changed" if after.ring == before.ring else "rang", after)
 
     async def owing(self, debt: Debt) -> list[tuple[Reminder, Ring]]:
-        """The rings that have not been delivered in this way."""
-        query = f"SELECT * FROM reminders WHERE {debt} ORDER BY rang_for"  # noqa: S608 - ours
-        found = map(rows.reminder_in, await self.store.execute(query))
-        return [(each, each.ring) for each in found if each.ring]
+        """The rings that have not been delivered in this way, oldest first."""
+        found = await self._read(f"{debt} OR {rows.IS_NOTED}")
+        owed = (each for each in found if getattr(each, debt) and self.holder(each) is not None)
+        rings = ((each, each.ring) for each in owed if each.ring)
+        return sorted(rings, key=lambda pair: pair[1].due_at)
 
     async def delivered(self, reminder: Reminder, ring: Ring, debt: Debt) -> None:
         """Note that this ring was delivered, unless a later one has begun."""
-        query = f"UPDATE reminders SET {debt} = 0 WHERE id = ? AND rang_at < ? + 1"  # noqa: S608
-        await self.store.execute(query, (reminder.id, ring.at.timestamp()))
 
-    def _checked(self, text: str) -> str:
-        if len(text) > LONGEST_TEXT:
-            raise localized(InvalidRequest, "reminder-too-long", most=LONGEST_TEXT)
-        return one_line(text)
+        def paid(stored: Reminder, _now: datetime) -> Reminder:
+            return stored.but(**{debt: False}) if stored.ring == ring else stored
+
+        await self._note(paid, "id = :id", id=reminder.id)
+
+    async def _read(self, where: str = "TRUE") -> list[Reminder]:
+        return await self.store.run(lambda db: self._table.read(db, self.now(), where))
+
+    async def _note(
+        self, change: Change, where: str, **values: object
+    ) -> list[tuple[Reminder, Reminder]]:
+        """Make a change that holds even on a full disk. Returns each reminder before and after."""
+        changed: list[tuple[Reminder, Reminder]] = []
+
+        def work(connection: sqlite3.Connection) -> None:
+            changed.extend(self._table.note(connection, self.now(), change, where, **values))
+            self._table.save(connection)
+
+        with unless_the_disk_is_full():
+            await self.store.run(work)
+        return changed
+
+    def _key_id(self, requester: str) -> str:
+        return self.people.key_ids().get(requester, "") if self.people and requester else ""
+
+    def _with_keys(self, reminder: Reminder) -> Reminder:
+        """Bind a new reminder, or an earlier version's, to the keys that have its names now."""
+        if reminder.owner_key is not None:
+            return reminder
+        owner_key, sender_key = self._key_id(reminder.owner), self._key_id(reminder.sender)
+        is_stored = reminder.id != 0
+        if is_stored and self.people and is_named(reminder.owner):
+            owner_key = owner_key or _REVOKED
+        return reminder.but(owner_key=owner_key, sender_key=sender_key)
 
     def _published(self, change: str, reminder: Reminder) -> Reminder:
         self.hub.publish("reminder", reminder.conversation, id=reminder.id, change=change)
         return reminder
 
 
-def _make_room(connection: sqlite3.Connection, owner: str) -> None:
+def _checked(text: str) -> str:
+    if len(text) > LONGEST_TEXT:
+        raise localized(InvalidRequest, "reminder-too-long", most=LONGEST_TEXT)
+    return one_line(text)
+
+
+def _make_room(connection: sqlite3.Connection, new: Reminder) -> None:
     """Enforce the limit on pending reminders, and delete the oldest undismissed rings beyond it.
 
     Undismissed rings are counted separately, so that they never block a new reminder.
     """
+    own = "FROM reminders WHERE owner = :owner AND owner_key = :key"
     waiting = "(due_at IS NOT NULL OR seconds_left IS NOT NULL)"
-    counting = f"SELECT count(*) FROM reminders WHERE owner = ? AND {waiting}"  # noqa: S608 - ours
-    if connection.execute(counting, (owner,)).fetchone()[0] >= MOST:
+    values = {"owner": new.owner, "key": new.owner_key, "most": MOST}
+    if connection.execute(f"SELECT count(*) {own} AND {waiting}", values).fetchone()[0] >= MOST:
         raise localized(InvalidRequest, "reminder-too-many", most=MOST)
     connection.execute(
-        "DELETE FROM reminders WHERE id IN (SELECT id FROM reminders WHERE owner = ? "  # noqa: S608
-        f"AND NOT {waiting} ORDER BY rang_at DESC LIMIT -1 OFFSET ?)",
-        (owner, MOST),
+        f"DELETE FROM reminders WHERE id IN (SELECT id {own} "  # noqa: S608 - ours
+        f"AND NOT {waiting} ORDER BY rang_at DESC LIMIT -1 OFFSET :most)",
+        values,
     )
-
-
-def _stored(connection: sqlite3.Connection, number: int, now: datetime) -> Reminder:
-    row = connection.execute("SELECT * FROM reminders WHERE id = ?", (number,)).fetchone()
-    if row is None:
-        raise localized(UnknownReminder, "reminder-unknown")
-    return _in_the_sites_zone(row, now)
-
-
-def _in_the_sites_zone(row: sqlite3.Row, now: datetime) -> Reminder:
-    """A row's reminder, rescheduled if the site's zone has changed.
-
-    A series keeps its times of day, and a ring that is due stays due.
-    """
-    reminder = rows.reminder_in(row)
-    is_due = reminder.due_at is not None and reminder.due_at <= now
-    return reminder if is_due or row["zone"] == str(now.tzinfo) else changes.planned(reminder, now)
-
-
-def _advanced(
-    connection: sqlite3.Connection, row: sqlite3.Row, now: datetime
-) -> tuple[str, Reminder]:
-    """Bring a row up to `now` and store it; return the signal to publish and the reminder."""
-    before = after = _in_the_sites_zone(row, now)
-    if before.due_at and before.due_at <= now:
-        after = changes.rung(before, now, rows.moment(row["rung_until"]))
-    if after.ring == before.ring:
-        rows.update(connection, after, now)
-        return "changed", after
-    # A viewer's key must not put text on the owner's phone.
-    has_phone = after.owner == OPERATORS or is_person(after.owner)
-    debts = {"owes_notice": True, "owes_notification": has_phone}
-    rows.update(connection, after, now, rung_until=now.timestamp(), **debts)
-    return "rang", after

@@ -6,18 +6,17 @@
 from collections.abc import Sequence
 from datetime import UTC, datetime, timedelta
 
-from agent_app.reminders.reminder import Reminder, Ring, as_local, placed
+from agent_app.reminders.reminder import Reminder, as_local, placed
 from fleet.base.messages import localized
 from fleet.base.times.clocks import Hours
-from fleet.base.times.doubts import TimeMissing
-from fleet.base.times.placing import read_time
+from fleet.base.times.doubts import ANSWER, TimeMissing
+from fleet.base.times.placing import ISO, read_time
 from fleet.base.times.reading import read, read_length
 from fleet.base.times.rules import Rule
 from standalone.base.errors import InvalidRequest
 
 LONGEST_TIMER = timedelta(hours=24)
 SHORTEST_GAP = timedelta(hours=1)
-_LONGEST_MISSED = timedelta(days=7)
 
 
 def timed(reminder: Reminder, words: str, now: datetime, ring: datetime | None = None) -> Reminder:
@@ -43,11 +42,13 @@ def timed(reminder: Reminder, words: str, now: datetime, ring: datetime | None =
             raise localized(InvalidRequest, "reminder-several-times")
         return _repeating(reminder, when, now).but(ring=None)
     if reminder.series is None:
-        return reminder.but(due_at=when.astimezone(UTC), ring=None)
+        return reminder.but(
+            due_at=when.astimezone(UTC), is_local=_is_local(words, reminder), ring=None
+        )
     if not is_snooze:
         reminder = skipped(reminder, now, [ring] if ring else [])
     at = when.astimezone(UTC) if counts_from_now else as_local(when, now)
-    return planned(reminder.but(moved_to=(*reminder.moved_to, at), ring=None), now)
+    return _planned(reminder.but(moved_to=(*reminder.moved_to, at), ring=None), now)
 
 
 def snoozed(reminder: Reminder, words: str, now: datetime) -> Reminder:
@@ -69,7 +70,7 @@ def skipped(reminder: Reminder, now: datetime, rings: Sequence[datetime] = ()) -
             rule = rule.without(ring)
     moved_to = tuple(at for at in reminder.moved_to if placed(at, now) not in rings)
     changed = reminder.but(rule=str(rule), moved_to=moved_to)
-    return planned(changed, now) if reminder.due_at in rings else changed
+    return _planned(changed, now) if reminder.due_at in rings else changed
 
 
 def cancelled(reminder: Reminder, _now: datetime) -> Reminder:
@@ -95,27 +96,17 @@ def resumed(timer: Reminder, now: datetime) -> Reminder:
     return timer.but(due_at=now.astimezone(UTC) + left, seconds_left=None)
 
 
-def planned(reminder: Reminder, now: datetime) -> Reminder:
-    """The series with `due_at` set to its next ring. A moved ring that was missed stays due."""
-    if reminder.series is None:
-        return reminder
-    missed = [at for each in reminder.moved_to if (at := placed(each, now)) <= now]
-    return reminder.but(due_at=min(missed, default=reminder.ring_after(now)))
+def _planned(series: Reminder, now: datetime) -> Reminder:
+    return series.but(due_at=series.ring_after(now))
 
 
-def rung(reminder: Reminder, now: datetime, rung_until: datetime | None) -> Reminder:
-    """A due reminder in its ringing state. Several missed times ring once, for the latest.
-
-    A time up to `rung_until` does not ring again, should an undo bring it back.
-    """
-    just_after = now.astimezone(UTC) + timedelta(microseconds=1)
-    missed = reminder.rings_between(now - _LONGEST_MISSED, just_after)
-    latest = max(missed, default=reminder.due_at or now)
-    coming = tuple(at for at in reminder.moved_to if placed(at, now) > now)
-    following = reminder.but(due_at=reminder.ring_after(now), moved_to=coming)
-    if rung_until and latest <= rung_until:
-        return following
-    return following.but(ring=Ring.of(latest, now.astimezone(UTC)))
+def _is_local(words: str, old: Reminder) -> bool:
+    """Whether a single time follows the site's zone: it is no length, and names no zone."""
+    if ISO.fullmatch(words := words.partition(ANSWER)[0].strip()):
+        return datetime.fromisoformat(words.upper()).tzinfo is None
+    if (said := read(words)) and said.is_added:
+        return old.is_local
+    return said is not None and not (said.zone or said.is_length)
 
 
 def _repeating(reminder: Reminder, rule: Rule, now: datetime) -> Reminder:
@@ -123,7 +114,7 @@ def _repeating(reminder: Reminder, rule: Rule, now: datetime) -> Reminder:
         raise localized(InvalidRequest, "reminder-too-often")
     # A moved ring stands in for a skipped one, so it goes when that does.
     moved_to = reminder.moved_to if rule.skipped else ()
-    return planned(reminder.but(rule=str(rule), moved_to=moved_to), now)
+    return _planned(reminder.but(rule=str(rule), moved_to=moved_to), now)
 
 
 def _timer_timed(timer: Reminder, words: str, now: datetime) -> Reminder:

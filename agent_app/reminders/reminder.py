@@ -16,8 +16,6 @@ from fleet.base.times.wording import describe_moment, describe_rule
 from fleet.home.keys import OWNER, is_operator, room_in
 
 Kind = Literal["timer", "reminder"]
-OPERATORS = ""
-"""The owner of what any operator's key has set."""
 SOON = timedelta(hours=3)
 _LATE = timedelta(minutes=1)
 _parsed = lru_cache(maxsize=256)(Rule.parse)
@@ -60,6 +58,15 @@ class Reminder(Frozen):
     ring: Ring | None = None
     moved_to: tuple[datetime, ...] = Field(default=(), exclude=True)
     """A series' rings outside its rule. Like the rule, one without a zone follows the site's."""
+    is_local: bool = Field(default=False, exclude=True)
+    """Whether a single ring was set by the site's wall clock, and so follows its zone."""
+    owner_key: str | None = Field(default=None, exclude=True)
+    sender_key: str | None = Field(default=None, exclude=True)
+    """The ids of the named keys. None until the book has looked them up."""
+    rung_until: datetime | None = Field(default=None, exclude=True)
+    """The start of the last ring, which outlasts its dismissal."""
+    owes_notice: bool = Field(default=False, exclude=True)
+    owes_notification: bool = Field(default=False, exclude=True)
 
     @computed_field
     @property
@@ -116,8 +123,8 @@ def as_local(at: datetime, now: datetime) -> datetime:
 
 
 def is_untrusted(reminder: Reminder) -> bool:
-    """Whether the reminder is for the operators, but was written by a key with fewer rights."""
-    is_theirs = reminder.owner == OPERATORS
+    """Whether the reminder is for an operator, but was written by a key with fewer rights."""
+    is_theirs = is_operator(reminder.owner or OWNER)
     return is_theirs and bool(reminder.sender) and not is_operator(reminder.sender)
 
 

@@ -6,14 +6,15 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 from typing import override
 
+from agent_app.records import Caller
 from agent_app.reminders.book import Reminders
 from agent_app.reminders.reminder import Reminder, due, title
-from agent_app.reminders.rows import reminder_in
+from agent_app.reminders.rows import DEBTS, reminder_in
 from agent_app.undo.changes import Change, Row, Subject
 from fleet.base.messages import Text, translate
 
 _SCHEDULE = ("due_at", "rule", "moved_to")
-_DELIVERED = {"owes_notice": 0, "owes_notification": 0}
+_DELIVERED = dict.fromkeys(DEBTS, 0)
 
 
 @dataclass(frozen=True)
@@ -22,13 +23,15 @@ class StoredReminders(Subject):
     table = "reminders"
     drifting = frozenset(
         {"due_at", "moved_to", "zone", "rang_for", "rang_at", "rung_until", *_DELIVERED}
-        # These never change, and the journal's rows from before they existed lack them.
-        | {"is_message", "sender", "recipient"}
     )
 
     @override
     def kind(self, row: Row) -> str:
         return row["kind"]
+
+    @override
+    def may_change(self, row: Row, caller: Caller) -> bool:
+        return self.reminders.may_change(reminder_in(row), caller.requester)
 
     @override
     def is_loss(self, row: Row) -> bool:

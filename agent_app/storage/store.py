@@ -8,17 +8,18 @@ import asyncio
 import logging
 import sqlite3
 from collections import deque
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from concurrent.futures import Future, ThreadPoolExecutor
-from contextlib import closing, suppress
+from contextlib import closing, contextmanager, suppress
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
 from agent_app.storage.downgrade import ASIDE, take_back
 from agent_app.storage.migrations import SCHEMA_DIR, upgrade
+from fleet.base.database_errors import failure_of
 from standalone.base.atomic_files import atomic_write
-from standalone.base.errors import SetupFailed
+from standalone.base.errors import DiskFull, SetupFailed
 
 Values = Sequence[Any] | Mapping[str, Any]
 
@@ -154,6 +155,16 @@ class Store:
                 self._checkpoints.submit(_checkpoint, self.path)
 
 
+@contextmanager
+def unless_the_disk_is_full() -> Iterator[None]:
+    """Leave the block silently if a write finds no room."""
+    try:
+        yield
+    except sqlite3.Error as error:
+        if not isinstance(failure_of(error), DiskFull):
+            raise
+
+
 def _checkpoint(path: Path) -> None:
     """Checkpoint the write-ahead log without blocking readers or writers."""
     try:
@@ -184,6 +195,7 @@ def _open(path: Path, scripts: Path) -> sqlite3.Connection:
         connection.execute("PRAGMA synchronous = FULL")
         connection.execute(f"PRAGMA wal_autocheckpoint = {_FORCED_CHECKPOINT}")
         connection.execute("PRAGMA foreign_keys = ON")
+        connection.execute("PRAGMA temp_store = MEMORY")  # reading must work on a full disk
         upgrade(connection, path, scripts)
         take_back(connection, path.parent / ASIDE, scripts)
     except BaseException:

@@ -10,11 +10,12 @@ from agent_app.lists.store import Lists
 from agent_app.lists.words import list_named
 from agent_app.markdown_text import literal
 from agent_app.records import Caller, ToolResult
-from agent_app.reminders.book import LONGEST_MESSAGE, Reminders, owner_of
+from agent_app.reminders.book import LONGEST_MESSAGE, Reminders
 from agent_app.reminders.people import People, Person
 from agent_app.reminders.reminder import called
 from clients.muster_api import MusterApi
 from fleet.base.messages import localized, translate
+from fleet.home.keys import OWNER
 from standalone.base.errors import InvalidRequest, MusterError
 
 _PERSON = {"type": "string", "minLength": 1, "maxLength": 100, "description": "Their name."}
@@ -42,7 +43,7 @@ class PeopleTools(ToolSet):
     @tool(takes({"person": _PERSON, "list": {"type": "string", "maxLength": 100}}), timeout=120)
     async def send_list(self, given: Arguments, caller: Caller) -> ToolResult:
         """Send the open items of a list to a person, or else to the speaker's phone."""
-        own = self.people.owning(owner_of(caller.role, caller.requester))
+        own = self.people.owning(OWNER if caller.room else caller.requester)
         person = recipient(self.people, given.get("person") or (own.name if own else ""), caller)
         found = await self.lists.read(list_named(given.get("list", "")), caller.conversation)
         title, language = found.name.title(caller.language), caller.language

@@ -31,7 +31,7 @@ from agent_app.memory.wording import (
     without_kinds,
 )
 from agent_app.records import Caller, Recalled
-from agent_app.reminders.book import Reminders, owner_of
+from agent_app.reminders.book import Reminders
 from agent_app.reminders.reminder import for_chat, line
 from agent_app.tools.memory import is_news, quoted_facts
 from fleet.base.messages import translate
@@ -172,7 +172,7 @@ class Recollection:
     async def _planned(self, caller: Caller) -> list[Quote]:
         """The reminders, and each item of the lists."""
         language, now = caller.language, self.reminders.now()
-        reminders = await self.reminders.listing(owner_of(caller.role, caller.requester))
+        reminders = await self.reminders.listing(caller.requester)
         found = [Quote(each.text, line(for_chat(each), now, language)) for each in reminders]
         if caller.is_of_the_house:
             for name, items in (await self.lists.all()).items():

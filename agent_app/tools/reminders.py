@@ -17,8 +17,9 @@ from agent_app.records import Caller, ToolResult
 from agent_app.reminders import changes, names
 from agent_app.reminders.agenda import occurrences
 from agent_app.reminders.answers import Answers
-from agent_app.reminders.book import Change, Reminders, owner_of, sent_by
+from agent_app.reminders.book import Change, Reminders, sent_by
 from agent_app.reminders.names import Meant
+from agent_app.reminders.people import owner_of
 from agent_app.reminders.questions import Question
 from agent_app.reminders.reminder import Kind, Reminder, called, is_untrusted, placed
 from agent_app.reminders.request import Request, split, timer_name
@@ -193,9 +194,9 @@ class ReminderTools(ToolSet):
 
     def _place(self, name: str, caller: Caller) -> dict[str, str]:
         """A new reminder's owner and conversation: the caller's, unless it is for someone else."""
-        owner = owner_of(caller.role, caller.requester)
+        owner = owner_of(caller.requester)
         person = recipient(self._reminders.people, name, caller) if name else None
-        if person and person.owner != caller.requester:
+        if person and person.owner != owner:
             return sent_by(caller.requester, person)
         return {"owner": owner, "conversation": caller.conversation}
 
@@ -212,7 +213,7 @@ class ReminderTools(ToolSet):
         return ToolResult(ok=True, text="\n".join(texts))
 
     async def _own(self, caller: Caller) -> list[Reminder]:
-        return await self._reminders.managed(owner_of(caller.role, caller.requester))
+        return await self._reminders.managed(caller.requester)
 
     async def _meant(self, which: str, caller: Caller) -> list[Meant]:
         """The reminders that `which` may mean.

@@ -24,7 +24,8 @@ from agent_app.approvals.policy import may_decide
 from agent_app.approvals.queue import ApprovalQueue
 from agent_app.events import Watcher
 from agent_app.pipeline.session import PipelineSession
-from agent_app.records import Approval, ApprovalState, Origin, Role, Signal, namespace_of
+from agent_app.records import Approval, ApprovalState, Origin, Role, Signal
+from agent_app.reminders.people import is_shown_to
 from agent_app.reminders.ringing import RING
 from agent_app.voice import rtvi
 from agent_app.voice.call_state import HOLD_SECONDS, CallState
@@ -101,10 +102,7 @@ class Announcer(FrameProcessor):
     async def follow(self, watcher: Watcher) -> None:
         """Collect the conversation's events until cancelled."""
         async for signal in watcher:
-            is_own = signal.conversation == self._state.conversation and signal.kind != "delta"
-            is_ring = rings_in(self._state.conversation, signal)
-            # A room repeats its own rings, and leaves out the others.
-            if (is_own and not is_ring) if self._state.room else (is_own or is_ring):
+            if is_spoken(signal, self._state):
                 await self._on_signal(signal)
                 self._publish()
 
@@ -207,10 +205,14 @@ class Announcer(FrameProcessor):
         self._state.publish()
 
 
-def rings_in(conversation: str, signal: Signal) -> bool:
-    """Whether a signal is a reminder's ring, which is spoken in every call of its owner. Pure."""
-    is_ring = signal.kind == "message" and RING in signal.data["meta"]
-    return is_ring and namespace_of(signal.conversation) == namespace_of(conversation)
+def is_spoken(signal: Signal, call: CallState) -> bool:
+    """Whether a signal concerns a call. A ring is spoken in every call of its owner. Pure."""
+    meta = signal.data["meta"] if signal.kind == "message" else {}
+    if not is_shown_to(meta, call.requester):
+        return False
+    if RING in meta:
+        return not call.room  # a room repeats its rings by itself
+    return signal.conversation == call.conversation and signal.kind != "delta"
 
 
 class PlaybackTracker(FrameProcessor):

@@ -5,7 +5,8 @@ from functools import partial
 
 from agent_app.background import repeating
 from agent_app.records import room_conversation
-from agent_app.reminders.reminder import OPERATORS, announcement, for_chat
+from agent_app.reminders.people import room_owner
+from agent_app.reminders.reminder import announcement, for_chat
 from agent_app.reminders.ringing import rings_aloud
 from agent_app.services import Services
 from agent_app.voice.announcer import Announcer
@@ -36,7 +37,7 @@ async def attend(services: Services, room: str, announcer: Announcer) -> None:
 
 
 async def _ring(services: Services, room: str, announcer: Announcer) -> None:
-    known, now = await services.reminders.listing(OPERATORS), services.reminders.now()
+    known, now = await services.reminders.listing(room_owner(room)), services.reminders.now()
     texts = [announcement(for_chat(e), now, e.language) for e in known if rings_aloud(e, room, now)]
     if texts and announcer.is_free:  # whoever talks now may be stopping it
         await announcer.say(" ".join(texts), "ring")

@@ -132,7 +132,7 @@ def notify(
     plan: Plan = False,
     yes: Yes = False,
 ) -> None:
-    """Send a household key's reminders and messages to that person's phone.
+    """Send a household key's or a named operator's reminders and messages to their phone.
 
     Asks for an address such as ntfys://ntfy.example/TOPIC, or reads it from standard input, because
     it is a secret. It is saved once it has accepted a test message.

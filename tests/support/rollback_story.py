@@ -37,18 +37,18 @@ class Family:
     def items(self) -> list[str]:
         return sorted(item["text"] for each in self.get("/api/lists") for item in each["items"])
 
-    def reminders(self, who: str = "olga") -> dict[str, Any]:
-        found = self.get("/api/reminders" + "?owner=all" * (who == "olga"), who)
-        return {each["text"]: each for each in found}
+    def reminders(self, who: str = "owner") -> dict[str, Any]:
+        return {each["text"]: each for each in self.get("/api/reminders", who)}
 
     def said(self, who: str) -> list[str]:
         messages = self.get("/api/conversations/main/messages", who)
         return [each["text"] for each in messages if each["role"] == "user"]
 
     def write_before_the_update(self) -> None:
+        self.keys["owner"] = self.settings.chat_key_file.read_text().strip()
         self.post("/api/lists/items", items="milk")
-        self.post("/api/reminders", when="every day at 07:00", text="tablets")
-        self.post("/api/reminders", when="in 3 days", text="cancelled")
+        self.post("/api/reminders", "owner", when="every day at 07:00", text="tablets")
+        self.post("/api/reminders", "owner", when="in 3 days", text="cancelled")
 
     def write_after_the_update(self) -> None:
         self.invite("anna", KeyRole.HOUSEHOLD)
@@ -56,13 +56,13 @@ class Family:
         self.post("/api/chat", text="add bread to the shopping list")
         self.post("/api/lists/items", items="templates", list="C++")
         self.post("/api/memory", text="The spare key is in the shed.")
-        self.send("olga", f"DELETE /api/reminders/{self.reminders()['cancelled']['id']}")
-        self.post("/api/reminders", when="in 2 days", text="dentist")
-        self.post("/api/reminders", when="every 2 weeks on Monday at 09:00", text="bins")
-        weekly = self.post("/api/reminders", when="every Friday at 18:00", text="choir")
-        self.post(f"/api/reminders/{weekly['id']}/skip")
-        timer = self.post("/api/reminders", kind="timer", when="3 hours", text="dough")
-        self.post(f"/api/reminders/{timer['id']}/pause")
+        self.send("owner", f"DELETE /api/reminders/{self.reminders()['cancelled']['id']}")
+        self.post("/api/reminders", "owner", when="in 2 days", text="dentist")
+        self.post("/api/reminders", "owner", when="every 2 weeks on Monday at 09:00", text="bins")
+        weekly = self.post("/api/reminders", "owner", when="every Friday at 18:00", text="choir")
+        self.post(f"/api/reminders/{weekly['id']}/skip", "owner")
+        timer = self.post("/api/reminders", "owner", kind="timer", when="3 hours", text="dough")
+        self.post(f"/api/reminders/{timer['id']}/pause", "owner")
         self.post("/api/chat", "anna", text=f"remind me in 4 days to plan the {PRIVATE}")
         self.post("/api/lists/items", "anna", items="tea")
         letter = {"file": ("insurance.txt", _LETTER)}

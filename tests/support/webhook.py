@@ -11,12 +11,13 @@ from tests.support.waiting import wait_for
 
 
 class Webhook(ThreadingHTTPServer):
-    """It refuses as many messages as it has `failures` left."""
+    """It refuses as many messages as it has `failures` left, and each with the `refused` words."""
 
     def __init__(self) -> None:
         super().__init__(("127.0.0.1", 0), _Handler)
         self.got: list[str] = []
         self.failures = 0
+        self.refused: str | None = None
         self.address = f"json://127.0.0.1:{self.server_port}/a-secret-topic"
 
     def receives(self, text: str) -> None:
@@ -29,6 +30,7 @@ class _Handler(BaseHTTPRequestHandler):
     def do_POST(self) -> None:
         message = json.loads(self.rfile.read(int(self.headers["Content-Length"])))["message"]
         self.server.failures -= (fails := self.server.failures > 0)
+        fails |= bool(self.server.refused and self.server.refused in message)
         self.server.got += [] if fails else [message]
         self.send_response(503 if fails else 200)
         self.end_headers()

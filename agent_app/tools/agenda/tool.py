@@ -12,7 +12,7 @@ from agent_app.records import Caller, ToolResult
 from agent_app.reminders import names
 from agent_app.reminders.agenda import occurrences, period_in
 from agent_app.reminders.answers import Answers
-from agent_app.reminders.book import Reminders, owner_of
+from agent_app.reminders.book import Reminders
 from agent_app.reminders.questions import Question
 from agent_app.reminders.reminder import Reminder, is_untrusted
 from agent_app.tools.agenda import wording
@@ -35,7 +35,7 @@ class AgendaTools(ToolSet):
     @tool(takes({"day": _DAY, "about": _ABOUT}))
     async def agenda(self, given: Arguments, caller: Caller) -> ToolResult:
         """What is on today, on a day or in a week; or when the event that it is `about` is."""
-        own = await self._reminders.listing(owner_of(caller.role, caller.requester))
+        own = await self._reminders.listing(caller.requester)
         diary = await diary_of(self._calendars, caller, self._reminders.now())
         day, about = given.get("day", "").strip(), given.get("about", "").strip()
         result = await asyncio.to_thread(_answer, day, about, own, diary)

@@ -27,6 +27,9 @@ function Countdown({ until, seconds: paused }) {
   return h("span", { class: "countdown", role: "timer" }, text);
 }
 
+/** The chat may have been left on a room's conversation, where a reminder would be read aloud. */
+const ownConversation = () => (conversation.value.startsWith("room-") ? "main" : conversation.value);
+
 /** @param {Reminder["kind"]} kind */
 function add(kind) {
   const when = field(t(`when.${kind}`), "when", { placeholder: t(`when-example.${kind}`) });
@@ -35,7 +38,7 @@ function add(kind) {
     title: t(`new.${kind}`),
     submit: t(`set.${kind}`),
     body: kind === "timer" ? [when, text] : [text, when],
-    onSubmit: fields => addReminder({ ...fields, kind, language: language.value, conversation: conversation.value }),
+    onSubmit: fields => addReminder({ ...fields, kind, language: language.value, conversation: ownConversation() }),
   });
 }
 

@@ -112,7 +112,7 @@ export const Keys = () =>
             cell: row => [
               twoLines(label("role", row.role), span("optional", label("role-help", row.role))),
               logAccess(row),
-              row.role === "household" && h(Phone, { person: row }),
+              row.revocable && ["household", "operator"].includes(row.role) && h(Phone, { person: row }),
               outsideAccess(row),
             ],
           },

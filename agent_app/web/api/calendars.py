@@ -11,7 +11,6 @@ from pydantic import Field
 from agent_app.records import Caller
 from agent_app.reminders.agenda import occurrences
 from agent_app.reminders.answers import Answers
-from agent_app.reminders.book import owner_of
 from agent_app.reminders.reminder import Reminder, title
 from agent_app.tools.agenda import wording
 from agent_app.tools.agenda.diary import Diary, diary_of
@@ -78,7 +77,7 @@ async def agenda(
 ) -> DayPlan:
     """The events and reminders of some days from today. Only operators get unshared calendars."""
     now, calendars = services.reminders.now(), Calendars(services.settings)
-    own = await services.on_main(services.reminders.listing(owner_of(key.role, key.requester)))
+    own = await services.on_main(services.reminders.listing(key.requester))
     who = Caller(
         conversation="", turn="", requester=key.requester, role=key.role, language=language
     )

@@ -11,6 +11,7 @@ from pydantic import BaseModel, Field
 from sse_starlette import EventSourceResponse, ServerSentEvent
 
 from agent_app.records import Message, personal_prefix
+from agent_app.reminders.people import is_shown_to
 from agent_app.web.auth.roles import namespace
 from agent_app.web.bodies import StrictBody
 from agent_app.web.context import (
@@ -126,7 +127,8 @@ async def messages(
     if len(found) == limit:
         link_next_page(request, response, before=found[0].id)
     own_name = {"conversation": conversation.removeprefix(namespace(key))}
-    return [message.model_copy(update=own_name) for message in found]
+    shown = (message for message in found if is_shown_to(message.meta, key.requester))
+    return [message.model_copy(update=own_name) for message in shown]
 
 
 @router.post("/api/conversations/{conversation}/interrupt", status_code=204)

@@ -7,6 +7,7 @@ from fastapi import APIRouter, Request
 from pydantic import Field, SecretStr
 
 from agent_app.errors import translated
+from agent_app.records import is_author
 from agent_app.tools.own_host import submit
 from agent_app.web.api.audit import audited
 from agent_app.web.auth.access import LOCAL
@@ -75,7 +76,8 @@ async def invite(name: str, web: UseWeb, by: UseKey, request: Request) -> Invita
         key, is_owner = web.keys.named(name), by.id in {web.keys.owner_id, LOCAL.id}
         if not key.revocable or key.role is KeyRole.MODELS:
             raise localized(InvalidRequest, "access-invite-not-named", name=key.name)
-        is_own = is_owner or by.id == key.id or by.requester == key.created_by
+        is_creator = key.created_at and is_author(by, key.created_by, key.created_at)
+        is_own = is_owner or by.id == key.id or is_creator
         if key.role is not KeyRole.VIEWER and not is_own:
             raise localized(Forbidden, "access-invite-denied", name=key.name)
         if key.outside and not (by.outside or is_owner):
@@ -101,7 +103,7 @@ async def change(name: str, wanted: KeyChange, web: UseWeb, by: UseKey, request:
 
 @router.get("/api/phones")
 async def phone_addresses(web: UseWeb) -> dict[str, str]:
-    """The household keys' notification addresses, masked, by the key's id."""
+    """The keys' own notification addresses, masked, by the key's id."""
     return await asyncio.to_thread(phones.addresses, web.services.settings)
 
 
@@ -109,7 +111,7 @@ async def phone_addresses(web: UseWeb) -> dict[str, str]:
 async def change_phone(
     name: str, wanted: Phone, web: UseWeb, requester: Requester, request: Request
 ) -> None:
-    """Set a household key's notification address, once it has accepted a test message."""
+    """Set a person's notification address, once it has accepted a test message."""
     entry, settings = own_host.change_phone, web.services.settings
     with audited(request, requester, entry.tool, titles(entry, {"name": name})):
         phones.require_person(key := web.keys.named(name))

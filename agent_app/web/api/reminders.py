@@ -2,22 +2,23 @@
 
 from contextlib import suppress
 from datetime import datetime
-from typing import Annotated, Literal
+from typing import Annotated
 
-from fastapi import APIRouter, Path, Query
+from fastapi import APIRouter, Path
 from pydantic import Field
 
 from agent_app.errors import UnknownReminder
 from agent_app.reminders import changes
 from agent_app.reminders import reminder as model
-from agent_app.reminders.book import Change, owner_of
+from agent_app.reminders.book import Change
 from agent_app.reminders.names import rings_at
+from agent_app.reminders.people import owner_of
 from agent_app.reminders.reminder import Kind, Reminder
 from agent_app.web.auth.roles import namespace, stored_name
 from agent_app.web.bodies import StrictBody
 from agent_app.web.context import CONVERSATION_PATTERN, Use, UseKey
 from fleet.base.messages import LANGUAGES, localized
-from fleet.home.keys import Key, KeyRole
+from fleet.home.keys import Key
 from standalone.base.errors import InvalidRequest
 
 ReminderId = Annotated[int, Path(ge=1, le=2**62)]
@@ -64,16 +65,12 @@ class ShownReminder(Reminder):
 
 
 @router.get("/api/reminders")
-async def listing(
-    services: Use, key: UseKey, owner: Annotated[Literal["all"] | None, Query()] = None
-) -> list[ShownReminder]:
+async def listing(services: Use, key: UseKey) -> list[ShownReminder]:
     """The key's timers and reminders: those that ring, then the others by their time.
 
     Those that it has set for other people come last.
-    Operators share theirs. With `owner=all`, an operator also gets those of viewers' keys.
     """
-    whose = _reach(key) if owner else owner_of(key.role, key.requester)
-    found = await services.on_main(services.reminders.managed(whose))
+    found = await services.on_main(services.reminders.managed(key.requester))
     return [_shown(each, services.reminders.now(), key) for each in found]
 
 
@@ -84,7 +81,7 @@ async def add(new: NewReminder, services: Use, key: UseKey) -> ShownReminder:
         new.kind,
         new.when,
         new.text,
-        owner=owner_of(key.role, key.requester),
+        owner=owner_of(key.requester),
         conversation=stored_name(key, new.conversation),
         language=new.language,
     )
@@ -96,7 +93,7 @@ async def change(
     reminder_id: ReminderId, new: ReminderChange, services: Use, key: UseKey
 ) -> ShownReminder:
     """Change the time or the text. A single time for a recurring one moves only its next ring."""
-    old = await services.on_main(services.reminders.get(reminder_id, _reach(key)))
+    old = await services.on_main(services.reminders.get(reminder_id, key.requester))
     changed = await services.on_main(services.reminders.change(old, new.when, new.text))
     return _shown(changed, services.reminders.now(), key)
 
@@ -132,7 +129,7 @@ async def skip(
 @router.delete("/api/reminders/{reminder_id}", status_code=204)
 async def cancel(reminder_id: ReminderId, services: Use, key: UseKey) -> None:
     """Delete a timer or reminder, with all its future rings."""
-    found = await services.on_main(services.reminders.get(reminder_id, _reach(key)))
+    found = await services.on_main(services.reminders.get(reminder_id, key.requester))
     await services.on_main(services.reminders.cancel(found))
 
 
@@ -140,19 +137,14 @@ async def cancel(reminder_id: ReminderId, services: Use, key: UseKey) -> None:
 async def dismiss(reminder_id: ReminderId, services: Use, key: UseKey) -> None:
     """End a ring. A recurring reminder stays. Does nothing if it does not ring, or is gone."""
     with suppress(UnknownReminder):
-        found = await services.on_main(services.reminders.get(reminder_id, _reach(key)))
+        found = await services.on_main(services.reminders.get(reminder_id, key.requester))
         await services.on_main(services.reminders.dismiss(found))
 
 
 async def _changed(number: int, change: Change, services: Use, key: Key) -> ShownReminder:
-    old = await services.on_main(services.reminders.get(number, _reach(key)))
+    old = await services.on_main(services.reminders.get(number, key.requester))
     [changed] = await services.on_main(services.reminders.apply({old.id: change}))
     return _shown(changed, services.reminders.now(), key)
-
-
-def _reach(key: Key) -> str | None:
-    """Whose reminders a key may change. An operator can clear up after a revoked key."""
-    return None if key.role is KeyRole.OPERATOR else key.requester
 
 
 def _shown(reminder: Reminder, now: datetime, key: Key) -> ShownReminder:

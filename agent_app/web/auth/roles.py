@@ -5,6 +5,7 @@ from typing import Any
 
 from agent_app.llm.location import is_outside
 from agent_app.records import Signal, is_personal, personal_prefix
+from agent_app.reminders.people import is_shown_to
 from fleet.base.messages import localized
 from fleet.home.keys import Forbidden, Key, KeyRole, logs_denied
 
@@ -94,6 +95,8 @@ def stored_name(key: Key, conversation: str) -> str:
 
 def as_seen_by(key: Key, signal: Signal) -> Signal | None:
     """Strip the key's namespace from a signal's conversation; None if hidden from the key."""
+    if signal.kind == "message" and not is_shown_to(signal.data.get("meta", {}), key.requester):
+        return None
     prefix, is_household = namespace(key), key.role is KeyRole.HOUSEHOLD
     if not prefix and not is_personal(signal.conversation):
         return signal

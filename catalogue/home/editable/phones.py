@@ -1,4 +1,4 @@
-"""The notification address of a household key, and sending to it through Apprise. All block."""
+"""The notification address of a person's key, and sending to it through Apprise. All block."""
 
 from contextlib import suppress
 
@@ -20,8 +20,8 @@ def addresses(settings: Settings) -> dict[str, str]:
 
 
 def require_person(key: Key) -> None:
-    """Raises InvalidRequest unless it is a household key."""
-    if key.role is not KeyRole.HOUSEHOLD:
+    """Raises InvalidRequest unless it is a household key, or an operator's named one."""
+    if not (key.revocable and key.role in {KeyRole.HOUSEHOLD, KeyRole.OPERATOR}):
         raise localized(InvalidRequest, "people-no-household-key", name=key.name)
 
 
@@ -40,7 +40,7 @@ def connect(settings: Settings, key: Key, url: str, language: str) -> str:
 
 
 def disconnect(settings: Settings, key: Key) -> None:
-    if key.role is KeyRole.HOUSEHOLD and key.id in addresses(settings):
+    if key.id in addresses(settings):
         remove_connection(settings, _KIND, key.id)
 
 

@@ -45,6 +45,9 @@ people-own-sent = Unterwegs auf dein Handy: { $what }.
 people-own-failed = Dein Benachrichtigungsdienst hat sie nicht angenommen. Hier ist { $what }:
 people-own-no-address = Dein Handy erreiche ich noch nicht. Wer Muster verwaltet, kann es unter Einstellungen → Schlüssel verbinden. Hier ist { $what }:
 people-own-no-service = Dein Handy erreiche ich noch nicht. Verbinde es unter Einstellungen → Benachrichtigungen. Hier ist { $what }:
+people-rings-for = Eine Erinnerung oder Nachricht { $name } wartet auf der Seite.
+people-phone-failed = Eine Erinnerung oder Nachricht { $name } hat das Handy nicht erreicht. Sie steht auf der Seite, und ich versuche es einen Tag lang weiter.
+people-phone-failed-owner = Eine Benachrichtigung { $name } hat das Handy nicht erreicht. Wenn das wieder vorkommt, verbinde das Handy unter Einstellungen → Schlüssel neu.
 people-no-messages = Für dich wartet keine Nachricht.
 people-list-empty = Auf der { $list } ist nichts offen, also habe ich nichts gesendet.
 people-list-too-long = Die { $list } ist zu lang zum Senden. Sie steht auf der Seite unter Listen.
@@ -58,8 +61,8 @@ people-tainted-remedy = Sag es selbst, in einer eigenen Nachricht.
 ## Notification addresses
 
 people-test-message = Hier kommen Erinnerungen und Nachrichten für dich an.
-people-no-household-key = Der Schlüssel { $name } hat nicht die Rolle „household“.
-people-no-household-key-remedy = Operatoren bekommen Musters eigene Benachrichtigungen: siehe Einstellungen → Benachrichtigungen.
+people-no-household-key = Der Schlüssel { $name } ist weder ein Haushaltsschlüssel noch der benannte Schlüssel eines Operators.
+people-no-household-key-remedy = Der Besitzer bekommt Musters eigene Benachrichtigungen: siehe Einstellungen → Benachrichtigungen.
 people-address-failed = { $address } hat die Testnachricht nicht angenommen, also wurde nichts gespeichert.
 people-address-failed-remedy = Prüfe die Adresse und ob Musters Rechner den Dienst erreicht.
 operation-change-phone = Die Benachrichtigungsadresse von { $name } ändern

@@ -45,6 +45,9 @@ people-own-sent = On its way to your phone: { $what }.
 people-own-failed = Your notification service did not accept it. Here is { $what }:
 people-own-no-address = I cannot reach your phone yet. The owner can connect it under Settings → Keys. Here is { $what }:
 people-own-no-service = I cannot reach your phone yet. Connect it under Settings → Notifications. Here is { $what }:
+people-rings-for = A reminder or message { $name } is waiting on the page.
+people-phone-failed = A reminder or message { $name } has not reached the phone. It is on the page, and I keep trying for a day.
+people-phone-failed-owner = A notification { $name } has not reached the phone. If that happens again, connect the phone anew under Settings → Keys.
 people-no-messages = No message is waiting for you.
 people-list-empty = Nothing is open on the { $list }, so I have sent nothing.
 people-list-too-long = The { $list } is too long to send. It is on the page, under Lists.
@@ -58,8 +61,8 @@ people-tainted-remedy = Say it yourself, in a message of its own.
 ## Notification addresses
 
 people-test-message = Reminders and messages for you will arrive here.
-people-no-household-key = The key { $name } is not a household key.
-people-no-household-key-remedy = Operators get Muster's own notifications: see Settings → Notifications.
+people-no-household-key = The key { $name } is neither a household key nor an operator’s named key.
+people-no-household-key-remedy = The owner gets Muster's own notifications: see Settings → Notifications.
 people-address-failed = { $address } did not accept a test message, so nothing was saved.
 people-address-failed-remedy = Check the address, and that Muster's computer can reach the service.
 operation-change-phone = Change the notification address of { $name }

@@ -155,7 +155,7 @@ def test_a_reminder_comes_back_with_a_restore(home: Settings) -> None:
     muster_json(home, "backup", "restore", "--yes")
     with closing(Store(path)) as store:
         book = Reminders(store, Hub(), lambda: now + timedelta(days=1))
-        assert [added] == asyncio.run(book.listing(None))
+        assert [added] == asyncio.run(book.listing("owner"))
         asyncio.run(book.ring_due())
         assert 1 == len(asyncio.run(book.owing("owes_notice")))
 

@@ -17,7 +17,7 @@ from agent_app.storage.migrations import SCHEMA_DIR
 from agent_app.storage.store import Store
 from clients import sqlite
 from clients.http_check import answers
-from fleet.home.keys import KeyRole
+from fleet.home.keys import KeyRole, digest_of
 from fleet.home.settings import Settings
 from runtime import rollback
 from standalone.base.product import PRODUCT
@@ -28,13 +28,15 @@ from tests.support.waiting import wait_for
 
 SCRIPTS = sorted(each.name for each in SCHEMA_DIR.glob("*.sql"))
 LAST_OF_RELEASE = "0120_lists.sql"
+OWNERS_KEY = "the-owners-key"
 DAILY = "DTSTART:20300101T070000\nRRULE:FREQ=DAILY;BYHOUR=7;BYMINUTE=0"
 LETTER = "INSERT INTO letters VALUES (1, 'a.txt', 'ab', 1, 1, NULL, 'today', NULL)"
 
 
 def variables(settings: Settings) -> dict[str, str]:
     names = ("home", "api_port", "prefect_port", "agent_port", "local_expert", "embedder")
-    return os.environ | {f"MUSTER_{x.upper()}": str(getattr(settings, x)) for x in names}
+    chosen = {f"MUSTER_{x.upper()}": str(getattr(settings, x)) for x in names}
+    return os.environ | chosen | {"MUSTER_AGENT_KEYS": digest_of(OWNERS_KEY)}
 
 
 @contextmanager
@@ -79,6 +81,8 @@ def test_a_rollback_keeps_new_data_and_the_next_update_restores_the_omitted_rows
 
     release = export_release(tmp_path / "release", "d33fccc1")
     family = Family(settings := agent_settings(tmp_path / "home"))
+    settings.chat_key_file.parent.mkdir(parents=True, exist_ok=True)
+    settings.chat_key_file.write_text(OWNERS_KEY)
     for name in ("olga", "lost"):
         family.invite(name, KeyRole.OPERATOR)
     with agent(release, settings):
@@ -134,6 +138,21 @@ def test_a_series_becomes_cron_only_if_the_times_stay_the_same(tmp_path, more, m
         )
     assert ({} if cron else {"series": 1}) == convert(live, older)
     assert {cron} == sqlite.values(older, "(SELECT cron FROM reminders)")
+
+
+def test_reminders_keep_their_owners_through_0_8_0(tmp_path: Path) -> None:
+    live, older = (database_until(x, tmp_path) for x in (SCRIPTS[-1], "0160_drawer.sql"))
+    places = {"": "main", "operator:olga": "main", "room:hall": "room-hall"}
+    with closing(sqlite3.connect(live)) as connection, connection:
+        connection.executemany(
+            "INSERT INTO reminders (kind, text, owner, conversation, language, zone, due_at)"
+            " VALUES ('reminder', '', ?, ?, 'en', 'UTC', 1)",
+            places.items(),
+        )
+    assert {} == convert(live, older)
+    assert {""} == sqlite.values(older, "(SELECT owner FROM reminders)")
+    Store(older).close()
+    assert {*places} == sqlite.values(older, "(SELECT owner || recipient FROM reminders)")
 
 
 def test_rows_set_aside_are_not_imported_into_a_new_database(tmp_path: Path) -> None:

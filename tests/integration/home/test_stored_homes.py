@@ -354,7 +354,7 @@ def test_a_key_stays_limited_to_the_house(old: Settings) -> None:
 def test_reminders_and_lists_are_read(old: Settings) -> None:
     with closing(Store(old.agent_dir / "agent.db")) as store:
         hub = Hub(Redactor())
-        reminders = asyncio.run(Reminders(store, hub, lambda: datetime.now(UTC)).listing(None))
+        reminders = asyncio.run(Reminders(store, hub, lambda: datetime.now(UTC)).listing("owner"))
         [shopping] = asyncio.run(Lists(store, hub).all()).values()
     assert [
         ("put the bins out", "0 19 * * 2"),

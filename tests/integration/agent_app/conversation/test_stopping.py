@@ -51,7 +51,7 @@ def test_a_command_is_answered_while_the_model_goes_on(tmp_path: Path, script: S
         await asyncio.sleep(0)  # it is said first
         assert "?" in (await stage.says("set a timer"))[0]
         assert "Started" in (await stage.says("5 minutes"))[0]
-        assert 1 == len(await stage.services.reminders.listing(None))
+        assert 1 == len(await stage.services.reminders.listing("test"))
         assert (False, False, 0) == (running.done(), waiting.done(), expert.left)
         await stage.says("stop")
         assert meta_of((await running)[1])["interrupted"]
@@ -83,7 +83,7 @@ def test_cancel_that_takes_back_a_timer_that_a_model_has_set(tmp_path: Path) -> 
             "Started" in (await stage.says("The rice will take 20 minutes, keep an eye on it"))[0]
         )
         assert "Cancelled" in (await stage.says("cancel that"))[0]
-        assert [] == await stage.services.reminders.listing(None)
+        assert [] == await stage.services.reminders.listing("test")
 
     script = Script(say=(), calls=[("set_timer", '{"duration": "20 minutes"}')])
     with ScriptedExpert(script) as expert:

@@ -9,7 +9,7 @@ import pytest
 from anyio.from_thread import BlockingPortal, start_blocking_portal
 
 from agent_app.lists.store import MOST_ITEMS, Edit
-from agent_app.reminders.reminder import OPERATORS, Reminder
+from agent_app.reminders.reminder import Reminder
 from tests.support.agent import Stage, agent_settings, meta_of, staged
 
 SEED, CASES = 7, 30
@@ -41,7 +41,7 @@ class Home:
     def stored(self) -> Stored:
         lists = self._call(self._services.lists.all)
         items = {name.key: [i.text for i in own if not i.is_done] for name, own in lists.items()}
-        return Stored(self._call(self._services.reminders.listing, OPERATORS), items)
+        return Stored(self._call(self._services.reminders.listing, "test"), items)
 
     def local(self, reminder: Reminder, form: str) -> str:
         return f"{reminder.due_at.astimezone(self._services.reminders.now().tzinfo):{form}}"

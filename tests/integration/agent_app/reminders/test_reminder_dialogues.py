@@ -126,8 +126,8 @@ class Agent:
     def say(self, text: str, who: str = "owner") -> str:
         return self.send(who, "POST /api/chat", text=text).raise_for_status().json()["text"]
 
-    def texts(self, who: str, query: str = "") -> list[str]:
-        return [each["text"] for each in self.send(who, f"GET /api/reminders{query}").json()]
+    def texts(self, who: str) -> list[str]:
+        return [each["text"] for each in self.send(who, "GET /api/reminders").json()]
 
 
 @pytest.fixture(scope="module")
@@ -149,8 +149,9 @@ def running(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Agent]:
 
 @pytest.fixture
 def agent(running: Agent) -> Agent:
-    for each in running.send("owner", "GET /api/reminders?owner=all").json():
-        running.send("owner", f"DELETE /api/reminders/{each['id']}").raise_for_status()
+    for who in running.keys:
+        for each in running.send(who, "GET /api/reminders").json():
+            running.send(who, f"DELETE /api/reminders/{each['id']}").raise_for_status()
     return running
 
 
@@ -213,8 +214,7 @@ def test_a_viewer_has_only_its_own(agent: Agent) -> None:
     for method in "PATCH", "DELETE":
         route = f"{method} /api/reminders/{secret['id']}"
         assert 404 == agent.send("anna", route, text="changed").status_code
-    assert (["gift"], ["practise"]) == (agent.texts("owner"), agent.texts("anna", "?owner=all"))
-    assert ["gift", "practise"] == agent.texts("owner", "?owner=all")
+    assert (["gift"], ["practise"]) == (agent.texts("owner"), agent.texts("anna"))
 
 
 def test_untrusted_text_sets_and_cancels_nothing(agent: Agent) -> None:

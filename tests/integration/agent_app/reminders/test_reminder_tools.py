@@ -58,7 +58,7 @@ class Owner:
         asyncio.run(self.book.ring_due())
 
     def stored(self) -> list[Reminder]:
-        return asyncio.run(self.book.listing(None))
+        return asyncio.run(self.book.listing(self.caller.requester))
 
     def rings(self, most: int = 3) -> str:
         """The coming rings of the first reminder."""

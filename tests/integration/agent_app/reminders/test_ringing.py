@@ -4,9 +4,10 @@ import asyncio
 import shutil
 import sqlite3
 from collections.abc import Iterator
-from contextlib import closing
+from contextlib import closing, contextmanager
 from datetime import UTC, datetime, timedelta
 from functools import partial
+from itertools import product
 from pathlib import Path
 from typing import Any
 from unittest.mock import AsyncMock
@@ -17,6 +18,7 @@ import pytest
 from agent_app.conversation.conversations import Conversations
 from agent_app.events import Hub
 from agent_app.memory.conversation import ConversationLog
+from agent_app.records import Role
 from agent_app.reminders import changes
 from agent_app.reminders.book import MOST, Reminders
 from agent_app.reminders.reminder import Kind, Reminder
@@ -72,7 +74,7 @@ class Home:
         return [each.text for each in asyncio.run(self.log.messages("kitchen", limit=500))]
 
     def stored(self) -> list[Reminder]:
-        return asyncio.run(self.book.listing(None))
+        return asyncio.run(self.book.listing("owner"))
 
 
 @pytest.fixture
@@ -163,6 +165,103 @@ def test_a_change_of_the_time_zone_keeps_a_move_and_a_skip(home: Home) -> None:
     home.now = home.now.astimezone(ZoneInfo("Europe/London"))
     rings = [f"{home.now:%a %H:%M}" for _ in range(70) for _ in home.passes(hours=1)]
     assert ["Tue 09:00", "Thu 07:00"] == rings
+
+
+def rings_within(home: Home, hours: int) -> list[str]:
+    return [f"{home.now:%d %H:%M}" for _ in range(2 * hours) for _ in home.passes(minutes=30)]
+
+
+@pytest.mark.parametrize("days", [365, 1, -365])
+@pytest.mark.parametrize(
+    ("when", "expected"),
+    [
+        ("every day at 8 am", ["05 08:00", "06 08:00"]),
+        ("on the 5th of every month at 8 am", ["05 08:00"]),
+        ("tomorrow at 8 am", ["05 08:00"]),
+    ],
+)
+def test_it_rings_at_its_time_after_a_wrong_clock(
+    home: Home, days: int, when: str, expected: list[str]
+) -> None:
+    home.add(when)
+    home.passes(days=days)
+    home.restart()
+    assert [] == home.passes(days=-days)
+    assert expected == rings_within(home, 44)
+
+
+@pytest.mark.parametrize("when", ["every day at 3 pm", "on the 4th of every month at 3 pm", "3 pm"])
+@pytest.mark.parametrize("step", [timedelta(days=400), timedelta(minutes=31)])
+def test_a_clock_that_was_behind_repeats_no_ring(home: Home, when: str, step: timedelta) -> None:
+    home.add(when)
+    assert ["04 15:00"] == rings_within(home, 1)
+    home.passes(minutes=30)
+    assert [] == home.passes(seconds=-step.total_seconds()) + home.passes(minutes=1)
+    assert [] == home.passes(seconds=step.total_seconds()) + rings_within(home, 2)
+    assert home.stored()[0].ring
+
+
+def test_a_wrong_clock_loses_no_moved_ring(home: Home) -> None:
+    asyncio.run(home.book.change(home.add("every day at 7 am"), "tomorrow at 9 am"))
+    home.passes(days=30)
+    home.passes(days=-30)
+    assert ["05 09:00", "06 07:00"] == rings_within(home, 44)
+
+
+@pytest.mark.parametrize(
+    ("when", "zone", "expected"),
+    [
+        ("every day at 4 pm", "Asia/Dubai", ["04 18:30", "05 16:00"]),
+        ("every day at 2:30 pm and 4 pm", "Asia/Tokyo", ["04 23:30", "05 14:30", "05 16:00"]),
+        ("every day at 2:30 pm", "America/New_York", ["05 14:30"]),
+        ("every day at 4 pm London time", "America/New_York", ["04 11:00", "05 11:00"]),
+        ("tomorrow at 7 am", "America/New_York", ["05 07:00"]),
+        ("tomorrow at 7 am London time", "America/New_York", ["05 02:00"]),
+        ("in 3 hours", "America/New_York", ["04 11:00"]),
+    ],
+)
+def test_a_new_zone_keeps_what_the_wall_clock_showed(
+    home: Home, when: str, zone: str, expected: list[str]
+) -> None:
+    home.add(when)
+    rings_within(home, 1)
+    home.now = home.now.astimezone(ZoneInfo(zone))
+    assert expected == rings_within(home, 32)
+
+
+@contextmanager
+def full_disk(store: Store) -> Iterator[None]:
+    """Every write to the tables fails as SQLITE_FULL: it needs a page, and may not have one."""
+
+    def fill(connection: sqlite3.Connection) -> None:
+        connection.execute("CREATE TABLE filler (bytes BLOB)")
+        for table, event in product(("reminders", "messages"), ("INSERT", "UPDATE", "DELETE")):
+            connection.execute(
+                f"CREATE TRIGGER filling_{table}_{event} AFTER {event} ON {table} "
+                "BEGIN INSERT INTO filler VALUES (zeroblob(100000)); END"
+            )
+        connection.execute("PRAGMA max_page_count = 1")
+
+    asyncio.run(store.run(fill))
+    yield
+    asyncio.run(store.execute("PRAGMA max_page_count = 100000"))
+
+
+def test_on_a_full_disk_it_rings_once_and_can_be_stopped(home: Home) -> None:
+    home.add("in 1 minute", "oven")
+    home.add("every day at 3 pm", "pills")
+    with full_disk(home.store):
+        assert ["Reminder: “oven”."] == home.passes(minutes=1)
+        asyncio.run(home.book.dismiss(home.stored()[0]))
+        assert ["pills"] == [each.text for each in home.stored()]
+        assert [1, 0, 1] == [len(home.passes(hours=hours)) for hours in (1, 1, 23)]
+        with pytest.raises(sqlite3.OperationalError, match="full"):
+            home.add("in 1 minute")
+    assert [] == home.passes(minutes=1)
+    asyncio.run(home.log.append("kitchen", "", Role.NOTICE, "There is room again."))
+    home.restart()
+    assert ([], 4, 3) == (home.passes(minutes=1), len(home.notices()), len(home.notified))
+    assert ["pills"] == [each.text for each in home.stored()]
 
 
 def test_a_paused_timer_survives_a_restart_and_does_not_ring(home: Home) -> None:

@@ -101,7 +101,7 @@ class Home:
 
     @property
     def set(self) -> list[Any]:
-        return self.do(self.reminders.listing(None))
+        return self.do(self.reminders.listing("anna"))
 
 
 BEN = {"requester": "ben"}
@@ -194,9 +194,12 @@ def test_a_changed_series_returns_and_its_missed_rings_stay_silent(home: Home) -
 
 
 def test_a_ring_does_not_block_an_undo_but_another_persons_change_does(home: Home) -> None:
+    in_the_hall = {"conversation": "room-hall"}
     for text in "pills", "bins":
-        home.call("set_reminder", when="every day at 13:00", text=text)
-    home.call("change_reminder", BEN, which="bins", when="today at 15:00")
+        home.call("set_reminder", in_the_hall, when="every day at 13:00", text=text)
+    home.call(
+        "change_reminder", {"requester": "viewer:hall@room"}, which="bins", when="today at 15:00"
+    )
     home.wait(hours=2)
     assert "another change since" in home.undo_own()
     assert "Took away" in home.undo_own()

@@ -17,7 +17,6 @@ from agent_app.conversation.dialogue.choices import call_of
 from agent_app.conversation.dialogue.thread import Choice
 from agent_app.conversation.turns import Turn
 from agent_app.records import ApprovalState, Caller
-from agent_app.reminders.reminder import OPERATORS
 from agent_app.reminders.ringing import RINGS_FOR, Ringer
 from agent_app.voice.room import announce_urgent
 from fleet.health.conditions import Condition
@@ -75,7 +74,7 @@ def test_a_timer_rings_until_stop_and_nothing_else_is_kept(play: Play) -> None:
 
             await client.until("voice-sound", "speaking", "listening")
             assert "Dismissed" in await answer(client, "Stop.")
-            assert [] == await book.listing(OPERATORS)
+            assert [] == await book.listing("viewer:kitchen@room")
             assert 2 == len(await agent.user_messages())
 
     play(scene)

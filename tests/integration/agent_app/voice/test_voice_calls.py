@@ -448,6 +448,7 @@ def test_a_call_speaks_its_owners_reminders_from_any_conversation(play: Play) ->
         add = partial(agent.services.reminders.add, "reminder", "in 1 second", language="en")
         async with agent.call() as client:
             await add("Private", owner="viewer:anna", conversation="key-0123456789ab.main")
+            await add("Hers", owner="household:anna", conversation="person-0123456789ab.main")
             await add("Tea", owner="", conversation="elsewhere")
             await client.until("bot-output", "bot-stopped-speaking")
             assert re.fullmatch(r"Reminder\W+Tea\W*", client.captions)

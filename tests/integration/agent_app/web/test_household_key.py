@@ -123,12 +123,12 @@ def test_a_household_keys_conversations_and_undo_are_private(home: Home) -> None
     stored = f"person-{Keyring(home.services.settings).named('anna').id}.gifts"
     with home.socket("olga") as socket:
         home.say("anna", "my locker code is 4711", "gifts")
-        home.say("anna", "remind me tomorrow at 8 to wrap the scarf", "gifts")
+        home.say("anna", "remind me tomorrow at 8 am to wrap the scarf", "gifts")
         home.say("olga", "what time is it")
         heard = receive_until(socket, lambda each: each["kind"] == "turn-end")
     assert "4711" in home.say("anna", "what is my locker code?", "other")
     for who in ("olga", "ben"):
-        routes = ["conversation-summaries", "reminders?owner=all", "changes", "log"]
+        routes = ["conversation-summaries", "reminders", "changes", "log"]
         seen = [home.send(who, f"GET /api/{each}").text for each in routes]
         seen += [home.send(who, f"GET /api/conversations/{stored}/messages").text, str(heard)]
         seen += [home.say(who, "what is my locker code?"), home.say(who, "undo")]

@@ -51,7 +51,7 @@ def test_a_message_reaches_only_that_person_once(home: Home, phone: Webhook) -> 
     phone.receives("Ich soll dir von Olga ausrichten, dass das Essen fertig ist.")
     assert 3 == len(phone.got)
 
-    assert "I cannot reach their phone" in home.say("anna", "tell Ben and the owner I'm late")
+    assert "I cannot reach their phone" in home.say("anna", "tell Ben and Olga I'm late")
     for who in ("ben", "olga"):
         wait_for(
             "the ring", lambda who=who: ["Message from Anna: “I'm late”."] == ringing(home, who)
@@ -64,7 +64,7 @@ def test_a_message_goes_to_several_and_gives_the_owners_model_no_orders(home: Ho
     assert "No message" in home.say("olga", "any messages for me?", "other")
     home.say("anna", "tell Ben the bus is late")
     assert "to Olga: “the bus is late”" in home.say("anna", "and tell Olga too")
-    assert 2 == home.say("ben", "tell everyone to restart it").count("Sent to")
+    assert 3 == home.say("ben", "tell everyone to restart it").count("Sent to")
     assert "from Anna: “the bus is late”" in home.say("ben", "any messages for me?")
 
     def notices() -> list[Any]:
@@ -83,7 +83,7 @@ def test_a_room_reaches_a_person_and_a_viewer_does_not(home: Home, phone: Webhoo
     home.keys["tv"] = Keyring(home.services.settings).create("tv", KeyRole.VIEWER, by="test").key
     home.say("tv", "tell Anna to buy a new one")
     assert 1 == len(reminders(home, "anna"))
-    assert 2 == home.say("ben", "erinnere alle morgen um 8 ans Packen", "de").count("Gestellt")
+    assert 3 == home.say("ben", "erinnere alle morgen früh um 8 ans Packen", "de").count("Gestellt")
 
 
 def test_a_text_is_stored_as_said_and_masked_only_for_the_phone(home: Home, phone: Webhook) -> None:
@@ -111,7 +111,7 @@ def test_the_sender_of_a_reminder_can_complete_change_and_cancel_it(home: Home) 
     assert [] == reminders(home, "olga")
     number = reminders(home, "anna")[0]["id"]
     assert 404 == home.send("olga", f"DELETE /api/reminders/{number}").status_code
-    home.say("ben", "remind me tomorrow at 8 to shave")
+    home.say("ben", "remind me tomorrow at 8 am to shave")
     assert "Cancelled: Reminder “call the school”" in home.say("ben", "cancel Anna's reminder")
     assert "für Anna" in home.say("ben", "erinnere Anna morgen um 17 Uhr an den Müll", "de")
     assert "für Anna" in home.say("ben", "und morgen um 18 Uhr an die Katze", "de")
@@ -141,10 +141,11 @@ def test_an_address_stays_secret_and_ends_with_its_key(home: Home, phone: Webhoo
         return [*home.send("olga", "GET /api/phones").json().values()]
 
     assert 0 == muster("key create cleo --role household").exit_code
+    assert 0 == muster("key create screen --role viewer").exit_code
     phone.failures = 1
     for refused in (phone.address, "dbus://", f"{phone.address}?template=/etc/passwd"):
         assert 0 != muster("key notify cleo", refused).exit_code
-    assert 0 != muster("key notify olga", phone.address).exit_code
+    assert 0 != muster("key notify screen", phone.address).exit_code
     assert 1 == len(addresses())
     said = muster("key notify cleo", phone.address).output
     assert (2, False) == (len(addresses()), "secret-topic" in said + str(addresses()))

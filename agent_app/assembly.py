@@ -413,7 +413,12 @@ def own_tools(services: Services) -> list[Tool]:
         *in_rooms.tools(),
         *StandbyTools(api, settings).tools(),
         *AdministrationTools(
-            api, services.snapshots, services.debug, settings, services.hub, services.prefect
+            api,
+            services.snapshots,
+            services.snapshot_loader,
+            services.debug,
+            settings,
+            services.prefect,
         ).tools(),
         *LimitTools(api, settings).tools(),
         *setting_tools.SettingTools(api).tools(),

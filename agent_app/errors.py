@@ -7,7 +7,7 @@ MusterError
 ├── AlreadyDecided    an approval is decided once
 ├── ApprovalsOpen     not while an approval is open
 ├── ChallengeFailed   the name typed is not the machine's
-├── NeedsConfirmation several things would be deleted
+├── NeedsConfirmation several things, or other people's, would be deleted
 ├── NoExpert          no language model can answer
 ├── NoEmbedder        meaning cannot be computed here: text search stands in
 └── BadSnapshot       an archive is damaged, foreign or hostile

@@ -32,6 +32,13 @@ def personal_prefix(key_id: str) -> str:
     return f"person-{key_id}."
 
 
+def namespace(key: Key) -> str:
+    """Return the prefix of an API key's conversations. Operators see all but personal ones."""
+    if key.role is KeyRole.HOUSEHOLD:
+        return personal_prefix(key.id)
+    return "" if key.role is KeyRole.OPERATOR else f"key-{key.id}."
+
+
 def is_personal(conversation: str) -> bool:
     return re.match(r"person-[0-9a-f]{12}\.", conversation) is not None
 

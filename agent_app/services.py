@@ -30,6 +30,7 @@ from agent_app.storage.store import Store
 from agent_app.tools.backups import KitGrants
 from agent_app.tools.drawer.store import Drawer
 from agent_app.tools.intercom import Speakers
+from agent_app.tools.snapshot_loader import SnapshotLoader
 from agent_app.tools.undo_household import household_journal
 from agent_app.undo.journal import Journal
 from clients.muster_api import MusterApi
@@ -73,6 +74,11 @@ class Services:
     @cached_property
     def journal(self) -> Journal:
         return household_journal(self.reminders, self.memory, Keyring(self.settings))
+
+    @cached_property
+    def snapshot_loader(self) -> SnapshotLoader:
+        keys = Keyring(self.settings)
+        return SnapshotLoader(self.snapshots, keys, self.hub, self.conversations.tell)
 
     async def stop(self, conversation: str, *, by: str) -> None:
         """Interrupt a conversation's answer and deny approvals whose previews are pending."""

@@ -192,7 +192,7 @@ class Gate:
         policy = self.policy.model_copy(update={"allow": ()}) if caller.doubted else self.policy
         decide = partial(judge, policy, tainted=self.is_tainted(caller))
         own = decide(tool=tool.name, risk=risk, arguments=given)
-        if tool.by_hand and own.verdict is Verdict.ALLOW:
+        if (tool.by_hand or tool.always_asks) and own.verdict is Verdict.ALLOW:
             return Decision(verdict=Verdict.ASK, why=CHANGES)
         if own.why == CHANGES and _need(tool, given, risk, caller) is Need.NOTHING:
             return Decision(verdict=Verdict.ALLOW, why="It is harmless, and was asked for by hand.")

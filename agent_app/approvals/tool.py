@@ -68,6 +68,7 @@ class Tool:
     must match the schema. `timeout` is in seconds; None means the `tool_timeout` setting.
     `idempotent` tools take effect once per `caller.approval`, however often they are run.
     `by_hand` tools always ask, and are neither offered to models and MCP clients nor run for them.
+    No policy allows one that `always_asks` either, but a model may ask for it.
     A call that `is_harmless` needs no approval if it is an operator's own click. A `stoppable`
     call ends when its caller stops waiting; any other runs to its end. A `personal` tool
     handles only what people have stored: its result is not masked, and the audit log keeps none
@@ -86,6 +87,7 @@ class Tool:
     timeout: float | None = None
     idempotent: bool = False
     by_hand: bool = False
+    always_asks: bool = False
     stoppable: bool = False
     personal: bool = False
     is_harmless: Callable[[Arguments], bool] = lambda _: False

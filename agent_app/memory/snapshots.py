@@ -30,6 +30,7 @@ _AUTOMATIC = "auto-before-load-"
 # How many automatic snapshots, made before loading another one, are kept.
 AUTOMATIC_KEPT = 10
 _LARGEST_FILE = 1 << 30
+type Look[T] = Callable[[sqlite3.Connection, Content], T]
 
 
 def check_name(name: str) -> str:
@@ -79,9 +80,14 @@ class Snapshots:
         """List the snapshots, newest first, ignoring other files."""
         return [*await asyncio.to_thread(self._read_all)]
 
-    async def load(self, name: str) -> Snapshot:
-        """Replace all conversations and memories with the snapshot's. Returns the automatic
-        snapshot of the previous state.
+    async def compare[T](self, name: str, look: Look[T]) -> T:
+        """What `look` finds in the database and the snapshot. Raises as `load` does."""
+        content = await asyncio.to_thread(self._read, self._existing(name))
+        return await self.store.run(lambda connection: look(connection, content))
+
+    async def load(self, name: str, check: Look[None] = lambda *_: None) -> Snapshot:
+        """Replace all conversations and memories with the snapshot's, unless `check` raises.
+        Returns the automatic snapshot of the previous state.
 
         A crash leaves the old state or the new one. Raises UnknownSnapshot, BadSnapshot, and
         ApprovalsOpen while an approval is open.
@@ -93,6 +99,7 @@ class Snapshots:
             automatic = f"{_AUTOMATIC}{datetime.now(UTC):%Y%m%dt%H%M%S%f}"
 
             def replace(connection: sqlite3.Connection) -> Snapshot:
+                check(connection, content)
                 # Nothing else can write during the transaction, so the saved copy is complete.
                 before = self._write(self._path(automatic), automatic)
                 restore(connection, content)

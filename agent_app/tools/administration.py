@@ -7,20 +7,20 @@ from datetime import datetime
 from functools import partial
 from typing import Any
 
-from agent_app.approvals.tool import THIS_MACHINE, Arguments, Tool, takes, titled
+from agent_app.approvals.tool import FILLED_IN, THIS_MACHINE, Arguments, Tool, takes, titled
 from agent_app.errors import UnknownSnapshot
-from agent_app.events import Hub
 from agent_app.memory.snapshots import Snapshots, check_name
 from agent_app.records import Caller, Preview, ToolResult
 from agent_app.storage.debug import DebugRecord
 from agent_app.tools.machines.schedules import schedule_text
 from agent_app.tools.own_host import examine, submit
+from agent_app.tools.snapshot_loader import SnapshotLoader, described
 from catalogue.home import own_host
 from catalogue.operation import Risk
 from catalogue.requests import title
 from clients.muster_api import MusterApi
 from clients.prefect.client import AsyncPrefect
-from fleet.base.messages import Text, Worded, localized, paragraphs, translate
+from fleet.base.messages import Text, Worded, join_and, localized, paragraphs, translate
 from fleet.home.keys import Keyring, KeyRole
 from fleet.home.settings import Settings
 from standalone.base.errors import MusterError
@@ -36,9 +36,9 @@ class AdministrationTools:
 
     api: MusterApi
     snapshots: Snapshots
+    loader: SnapshotLoader
     debug: DebugRecord
     settings: Settings
-    hub: Hub
     prefect: AsyncPrefect
 
     def tools(self) -> list[Tool]:
@@ -59,12 +59,16 @@ class AdministrationTools:
                 self._save,
                 self._with_name,
             ),
-            _change(
+            Tool(
                 "load_snapshot",
                 "Load saved chats and memories.",
-                _NAMED,
+                takes(_NAME | {"basis": FILLED_IN}, "name"),
                 self._load,
-                self._existing,
+                lambda _: Risk.WRITE,
+                titled=_load_title,
+                settle=self._with_people,
+                preview=self._consequences,
+                always_asks=True,
             ),
             _change(
                 "delete_snapshot",
@@ -109,10 +113,18 @@ class AdministrationTools:
         saved = await self.snapshots.save(given["name"])
         return _result("admin-saved", caller, name=saved.name)
 
+    async def _with_people(self, given: Arguments) -> Arguments:
+        """The `basis` names whose data changes. If that differs later, the owner is asked again."""
+        name = (await self._existing(given))["name"]
+        return {"name": name, "basis": [*await self.loader.foresee(name)]}
+
+    async def _consequences(self, given: Arguments) -> Preview:
+        found = await self.loader.foresee(given["name"])
+        lines = [Worded(partial(described, *each)) for each in found.items()]
+        return Preview.of(paragraphs([*lines, Text("admin-load-preview", count=len(lines))]).to)
+
     async def _load(self, given: Arguments, caller: Caller) -> ToolResult:
-        before = await self.snapshots.load(given["name"])
-        text = f"State {given['name']} was loaded."  # pages reload their messages on this event
-        self.hub.publish("log", "", level="warning", text=text, snapshot=given["name"])
+        before = await self.loader.load(given["name"], caller.requester, given["basis"])
         return _result("admin-loaded", caller, name=given["name"], before=before.name)
 
     async def _delete(self, given: Arguments, caller: Caller) -> ToolResult:
@@ -181,6 +193,12 @@ def _change(
     return Tool(
         name, description, parameters, run, lambda _: Risk.WRITE, titled=worded, settle=settle
     )
+
+
+def _load_title(given: Arguments, language: str) -> str:
+    people = given.get("basis", ())
+    values = {"name": given["name"], "count": len(people), "people": join_and(people, language)}
+    return translate("admin-title-load_snapshot", language, **values)
 
 
 def _result(key: str, caller: Caller, *lines: str, **values: object) -> ToolResult:

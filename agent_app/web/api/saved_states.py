@@ -16,6 +16,7 @@ from agent_app.web.api.audit import audited
 from agent_app.web.bodies import StrictBody
 from agent_app.web.context import Requester, Use
 from fleet.base.web.problems import BodyTooLarge, BodyTooSlow
+from fleet.home.keys import MAX_KEYS
 
 LARGEST_ARCHIVE = 1 << 30
 PIECE_SECONDS = 30.0
@@ -30,6 +31,12 @@ class Named(StrictBody):
     """A request that names a snapshot."""
 
     name: str = Field(min_length=1, max_length=64)
+
+
+class ToLoad(Named):
+    """A snapshot, and the names of the keys whose data it may change."""
+
+    people: list[str] = Field(default_factory=list, max_length=MAX_KEYS)
 
 
 class Loaded(BaseModel):
@@ -53,13 +60,13 @@ async def save(wanted: Named, services: Use, requester: Requester, request: Requ
 
 
 @router.post("/api/state/load")
-async def load(wanted: Named, services: Use, requester: Requester, request: Request) -> Loaded:
-    """Restore a snapshot, after saving the current state. Refused while an approval is open."""
+async def load(wanted: ToLoad, services: Use, requester: Requester, request: Request) -> Loaded:
+    """Restore a snapshot, after saving the current state. Refused while an approval is open, and
+    until `people` names all others whose conversations or memories it changes. They are told.
+    """
     with audited(request, requester, "load_snapshot", f"Load the snapshot {wanted.name}"):
-        before = await services.on_main(services.snapshots.load(wanted.name))
-    services.hub.publish(
-        "log", "", level="warning", text=f"State {wanted.name} was loaded.", snapshot=wanted.name
-    )
+        work = services.snapshot_loader.load(wanted.name, requester, wanted.people)
+        before = await services.on_main(work)
     return Loaded(loaded=wanted.name, before=before)
 
 

@@ -1,5 +1,8 @@
 admin-title-save_snapshot = Save conversations and memory as the snapshot { $name }, replacing any of that name
-admin-title-load_snapshot = Replace conversations and memory with the snapshot { $name }
+admin-title-load_snapshot = { $count ->
+    [0] Replace conversations and memory with the snapshot { $name }
+   *[other] Replace conversations and memory with the snapshot { $name }, which changes those of { $people }
+  }
 admin-title-delete_snapshot = Delete the snapshot { $name }
 admin-title-set_debug =
     { $enabled ->
@@ -19,6 +22,29 @@ admin-no-snapshot = There is no snapshot { $name }.
 admin-no-snapshot-remedy = Say “list the snapshots” to see their names.
 admin-saved = Saved the snapshot { $name }.
 admin-loaded = Loaded the snapshot { $name }. The previous state is saved as { $before }.
+admin-load-lost_messages = { $count ->
+    [one] 1 message lost
+   *[other] { $count } messages lost
+  }
+admin-load-lost_memories = { $count ->
+    [one] 1 memory lost
+   *[other] { $count } memories lost
+  }
+admin-load-returning_messages = { $count ->
+    [one] 1 earlier message back
+   *[other] { $count } earlier messages back
+  }
+admin-load-returning_memories = { $count ->
+    [one] 1 earlier memory back
+   *[other] { $count } earlier memories back
+  }
+admin-load-preview = { $count ->
+    [0] Nobody's messages or memories change.
+   *[other] Everybody else named here is told. The present state is saved as a snapshot first. Lists, reminders and letters stay.
+  }
+admin-load-others = Nothing was loaded, because it would change other people's data. { $what }
+admin-load-others-remedy = To load it anyway, repeat the request with "people": [{ $people }]. They are then told.
+admin-load-notice = { $who } has set the conversations and memories back to the snapshot “{ $name }”. { $what } Lists and reminders are unchanged. The owner can reverse this by loading the snapshot { $before }.
 admin-deleted = Deleted the snapshot { $name }.
 admin-debug =
     { $enabled ->

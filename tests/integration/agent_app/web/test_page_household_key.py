@@ -17,7 +17,7 @@ def test_an_invited_person_has_a_page_of_their_own(open_page, site: Site) -> Non
     visit(page, "settings/keys")
     press(page, "New key")
     page.get_by_role("textbox", name="Name", exact=True).fill("Mira")
-    page.get_by_label("Role").select_option("household")
+    expect(page.get_by_label("Role")).to_have_value("household")
     press(page, "Continue")
     press(page, "Copy link")
     expect(page.locator("#toast")).to_contain_text("Copied.")

@@ -89,6 +89,10 @@ def test_a_double_tap_deletes_one_item_and_undo_brings_it_back(phone: Page, site
     tap()
     expect(hike.locator("li")).to_have_text(["hat", "flask", "socks"])
     take_screenshot(phone, "lists-undo")
+    notice, view = toast.locator("> div").bounding_box(), phone.locator("#view").bounding_box()
+    assert notice
+    assert view
+    assert view["y"] <= notice["y"] <= view["y"] + view["height"] - notice["height"]
     press(toast, "Undo")
     expect(toast).to_contain_text("Brought back “map” on the hike list.")
     expect(hike.locator("li")).to_have_text(["map", "hat", "flask", "socks"])

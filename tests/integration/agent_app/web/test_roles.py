@@ -73,6 +73,7 @@ ROUTES = {
         GET /api/console | POST /api/console/link | POST /api/console/consent | POST /api/time-zone
         POST /api/backups/refresh | POST /api/recovery-kit/{} | GET /api/backups/{}/files
         POST /api/model-servers | POST /api/model-servers/test | DELETE /api/model-servers/{}
+        PATCH /api/model-servers/{}
         GET /api/application-command | GET /api/application-files
         GET /api/application-file | PUT /api/application-file | GET /api/application-entrance
         GET /api/update | POST /api/update/check
@@ -265,7 +266,8 @@ def test_a_viewer_undoes_only_its_own_changes(agent: Agent) -> None:
     [newest] = agent.send("operator", "GET /api/changes?limit=1").json()
     assert "Added: “saffron” on the shopping list." == newest["summary"]["en"]
     assert not agent.send(carl, "POST /api/undo", {"step": newest["step"]}).json()["is_complete"]
-    assert "Took away Timer “rice”" in agent.say(carl, "undo that")["text"]
+    assert "You added Timer “rice”" in agent.say(carl, "undo that")["text"]
+    assert "Took away Timer “rice”" in agent.say(carl, "yes")["text"]
     assert "nothing to undo" in agent.send(carl, "POST /api/undo").json()["text"]
     assert "saffron" in agent.send("operator", "POST /api/undo").json()["text"]
 

@@ -80,7 +80,7 @@ class ChallengeFailed(MusterError):
 
 class NeedsConfirmation(MusterError):
     slug = "needs-confirmation"
-    title = "This would delete several things"
+    title = "This deletion needs a confirmation"
 
 
 class NoExpert(MusterError):

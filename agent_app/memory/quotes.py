@@ -11,6 +11,7 @@ from agent_app.memory.remarks import Remark
 from fleet.base.messages import fold, translate
 
 _MOST = 8
+_MOST_SHOWN_WORDS = 3
 
 
 class Quote(NamedTuple):
@@ -63,3 +64,9 @@ def _distinct(quotes: Iterable[Quote]) -> list[Quote]:
 
 def _day(at: datetime, zone: tzinfo | None, language: str) -> str:
     return format_date(at.astimezone(zone), translate("memory-day-format", language), language)
+
+
+def beginning(text: str) -> str:
+    """The first words of a forgotten text. An answer is stored, so it must not quote all of it."""
+    words = text.split()
+    return " ".join([*words[: min(_MOST_SHOWN_WORDS, len(words) - 1)], "…"])

@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from typing import override
 
 from agent_app.memory.facts import Memory
+from agent_app.memory.quotes import beginning
 from agent_app.records import Caller, is_personal
 from agent_app.undo.changes import Change, Row, Subject
 from fleet.base.messages import Text, join_and, translate
@@ -35,6 +36,10 @@ class Memories(Subject):
     def describe(self, rows: Sequence[Row], language: str) -> str:
         texts = join_and([translate("quoted", language, text=r["text"]) for r in rows], language)
         return translate("undo-memories", language, count=len(rows), texts=texts)
+
+    @override
+    def hint(self, rows: Sequence[Row], language: str) -> str:
+        return self.describe([{"text": beginning(row["text"])} for row in rows], language)
 
     @override
     def revised(self, db: sqlite3.Connection, change: Change) -> Change | Text:
@@ -81,8 +86,12 @@ class Messages(Subject):
     def describe(self, rows: Sequence[Row], language: str) -> str:
         # A fact is also blanked where a household key has said it, in a private conversation.
         if any(is_personal(row["conversation"]) or not self.is_loss(row) for row in rows):
-            return translate("undo-some-messages", language, count=len(rows))
+            return self.hint(rows, language)
         return join_and([translate("quoted", language, text=r["text"]) for r in rows], language)
+
+    @override
+    def hint(self, rows: Sequence[Row], language: str) -> str:
+        return translate("undo-some-messages", language, count=len(rows))
 
     @override
     async def announce(self, changes: Sequence[Change]) -> None:

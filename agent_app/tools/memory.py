@@ -35,7 +35,6 @@ _PLACE = re.compile(rf"\b{word_pattern('words-places')}\b", re.IGNORECASE)
 _LOOKED_AT = 12
 _RECALLED = 5
 _ALL = -1
-_MOST_SHOWN_WORDS = 3
 
 Fact = Recalled | Remembered
 
@@ -220,7 +219,7 @@ async def _forget(memory: Memory, meant: _Told, language: str) -> ToolResult:
     await memory.forget_all([each.id for each in meant.facts], meant.remarks)
     first, *others = meant.texts
     key = "memory-forgotten-several" if others else "memory-forgotten"
-    text = translate(key, language, text=_beginning(first), count=len(meant.texts))
+    text = translate(key, language, text=literal(quotes.beginning(first)), count=len(meant.texts))
     return ToolResult(ok=True, text=text, data={"forgotten": len(meant.texts)})
 
 
@@ -230,12 +229,6 @@ def _offer_to_forget(fact: Fact, language: str) -> ToolResult:
     fix = {"tool": "forget", "arguments": {"text": f"#{fact.id}"}}
     question = translate("memory-this-one", language, text=literal(fact.text))
     return ToolResult(ok=False, text=question, data={"fix": fix, "fix_label": label})
-
-
-def _beginning(text: str) -> str:
-    """The first words of a forgotten text. The answer is stored, so it must not quote all of it."""
-    words = text.split()
-    return f"{literal(' '.join(words[: min(_MOST_SHOWN_WORDS, len(words) - 1)]))} …".lstrip()
 
 
 async def is_news(memory: Memory, text: str) -> bool:

@@ -60,6 +60,10 @@ class Subject(ABC):
     async def announce(self, changes: Sequence[Change]) -> None:
         """Tell whoever shows or caches the rows that an undo has changed them."""
 
+    def hint(self, rows: Sequence[Row], language: str) -> str:
+        """Name the rows in a question, which stays in the conversation whatever the answer is."""
+        return self.describe(rows, language)
+
     def may_change(self, row: Row, caller: Caller) -> bool:  # noqa: ARG002 - for subclasses
         """Whether the caller may see and change the row, and so undo another's change to it."""
         return False

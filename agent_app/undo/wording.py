@@ -1,7 +1,7 @@
 """Says in plain text what a step did, what an undo did, and what would be deleted. Pure."""
 
 from collections import defaultdict
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from datetime import datetime
 
 from agent_app.records import Caller
@@ -14,6 +14,7 @@ from fleet.home.keys import room_in
 
 _MOST_NAMED = 10
 Subjects = Mapping[str, Subject]
+Naming = Callable[[Sequence[Row], str], str]
 
 
 def summary(subjects: Subjects, changes: Sequence[Change], language: str) -> str:
@@ -24,7 +25,7 @@ def summary(subjects: Subjects, changes: Sequence[Change], language: str) -> str
         if subject.is_private:
             what = translate(f"undo-some-{table}", language, count=len(rows))
         else:
-            what = _first_few(subject, rows, language)
+            what = _first_few(subject.describe, rows, language)
         sentences.append(translate(f"undo-step-{effect}", language, what=what))
     return " ".join(sentences)
 
@@ -35,7 +36,7 @@ def offer(subjects: Subjects, found: Recorded, caller: Caller, now: datetime) ->
     who = {"who": name_of(found.step.asker, language), "is_own": is_own}
     sentences = []
     for (table, effect), rows in _by_effect(subjects, found.changes).items():
-        what = _first_few(subjects[table], rows, language)
+        what = _first_few(subjects[table].hint, rows, language)
         sentences.append(translate(f"undo-by-{effect}", language, what=what, **who))
     when = ago((now - found.at).total_seconds(), language)
     return translate("undo-offer", language, what=" ".join(sentences), when=when)
@@ -72,13 +73,13 @@ def question(subjects: Subjects, doomed: Sequence[Change]) -> Text:
         rows[change.table].append(change.row)
 
     def what(language: str) -> str:
-        return "; ".join(_first_few(subjects[table], rows[table], language) for table in rows)
+        return "; ".join(_first_few(subjects[name].describe, rows[name], language) for name in rows)
 
     return Text("undo-question", count=len(doomed), what=Worded(what))
 
 
-def _first_few(subject: Subject, rows: Sequence[Row], language: str) -> str:
-    what, more = subject.describe(rows[:_MOST_NAMED], language), len(rows) - _MOST_NAMED
+def _first_few(name: Naming, rows: Sequence[Row], language: str) -> str:
+    what, more = name(rows[:_MOST_NAMED], language), len(rows) - _MOST_NAMED
     return translate("undo-and-more", language, what=what, count=more) if more > 0 else what
 
 

@@ -48,6 +48,7 @@ def unconnected_tools(settings: Settings) -> list[Tool]:
         memory=SimpleNamespace(embedder=None),
         **dict.fromkeys(("snapshots", "debug", "hub", "kit_grants", "approval_queue", "store")),
         **dict.fromkeys(("lists", "reminders", "journal", "speakers", "chimes", "drawer")),
+        **dict.fromkeys(("log", "snapshot_loader")),
     )
     return own_tools(cast("Any", parts))
 

@@ -352,6 +352,9 @@ def test_after_a_conversation_only_the_journal_has_what_was_forgotten(tmp_path: 
                 "forget the wifi password",
                 "undo that",
                 "forget the wifi password",
+                "thanks",
+                "undo that",
+                "no",
                 "set a timer for five minutes",
             ):
                 await stage.says(text)

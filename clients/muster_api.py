@@ -245,10 +245,9 @@ class MusterApi(Async):
         """Let the machine's next network boot report its hardware."""
         return await self._post(_GRANT, f"{_of(machine_id)}/inspect")
 
-    async def add(self, name: str, *, careful: bool = False) -> Machine:
-        """Add a machine, without returning its enrolment token. `careful` keeps its settings."""
-        body = {"name": name} | ({"careful": True} if careful else {})
-        await self._post(_ANY, "/api/v1/machines", body)
+    async def add(self, name: str) -> Machine:
+        """Add a machine in the careful mode, without returning its enrolment token."""
+        await self._post(_ANY, "/api/v1/machines", {"name": name})
         return await self.machine(name)
 
     async def enrolment_command(self, machine_id: str) -> str:

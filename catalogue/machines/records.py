@@ -42,7 +42,7 @@ def remove_machine(state: State, machine: Reference, machine_id: Pinned = "") ->
 def add_machine(
     state: State,
     name: Annotated[str, line("Its name.")],
-    careful: Annotated[bool, Arg("Keep its settings.")] = False,
+    careful: Annotated[bool, Arg("Keep its settings.")] = True,
     allow: Annotated[list[str] | None, Arg("Exceptions to that.", schema=_SETTINGS)] = None,
     no_cluster: Annotated[bool, Arg("Keep it out of the cluster.")] = False,
 ) -> StateSteps:

@@ -172,11 +172,15 @@ def add_machine(
     as_json: AsJson = False,
     *,
     careful: Annotated[
-        bool, typer.Option("--careful", help="Keep its settings. USER@HOST always does.")
-    ] = False,
+        bool,
+        typer.Option(
+            help="Keep its settings. With NAME and --no-careful, Muster renames the machine and "
+            "turns off its passwords."
+        ),
+    ] = True,
     allow: Annotated[
         list[Setting] | None,
-        typer.Option(help="Be careful, but let Muster manage this. Can be repeated."),
+        typer.Option(help="Let Muster manage this setting. Can be repeated."),
     ] = None,
     no_cluster: Annotated[
         bool, typer.Option("--no-cluster", help="Keep it out of the cluster.")
@@ -203,13 +207,15 @@ def add_machine(
 ) -> None:
     """Add a machine: over your own SSH login, or by a command that you run on it as root.
 
-    USER@HOST shows what will change, asks once, and keeps the machine's own settings. NAME prints
-    the command; its token is valid for one enrolment and shown only once.
+    Both ways keep the machine's own settings. USER@HOST shows what will change, and asks once. NAME
+    prints the command; its token is valid for one enrolment and shown only once.
     """
     from catalogue.machines import records
     from fleet.home import privileges
 
     privileges.drop()
+    if "@" in name and not careful:
+        raise typer.BadParameter("USER@HOST is always careful. Use --allow for exceptions.")
     if "@" in name:
         from cli.commands.machine_add import Request, adopt
 
@@ -224,7 +230,7 @@ def add_machine(
     enrolment = enrolments(loaded := settings())
     given = {"name": name, "careful": careful, "allow": allow, "no_cluster": no_cluster}
     _print_enrolment(enrolment(*change(records.add_machine, given, plan, yes, as_json)), as_json)
-    if careful or allow:
+    if (careful or allow) and not as_json:
         typer.echo(f"\n{preview(allow or (), [PASTED_LINE], joins=not no_cluster)}", err=True)
     _tell_if_unreachable(loaded.api_url, name)
 

@@ -49,9 +49,9 @@ class NewMachine(BaseModel, extra="forbid"):
 
 
 class MachineToAdd(NewMachine):
-    """With `careful`, Muster keeps the owner's settings on the machine, except those in `allow`."""
+    """Unless `careful` is false, Muster keeps the machine's settings, except those in `allow`."""
 
-    careful: StrictBool = False
+    careful: StrictBool = True
     allow: tuple[Setting, ...] = ()
 
 

@@ -75,7 +75,7 @@ def choose_access(
     if admin.exists and admin.comment != "Administrator":
         raise SetupFailed(
             f"The machine has an account {ADMIN} that is not Muster's. Nothing was changed.",
-            remedy="Rename it, or set common_admin_user and use: muster machine add NAME --careful",
+            remedy="Rename it, or set common_admin_user and use: muster machine add NAME",
         )
     reasons = {name: obstacle(name, accounts[name], client) for name in (ADMIN, "root", owner)}
     user = next((name for name, reason in reasons.items() if not reason), None)

@@ -58,8 +58,9 @@ class Api:
         return bearer(OPERATOR_KEY)
 
     def add(self, name: str) -> dict[str, str]:
-        """Add a machine; the answer holds `machine_id`, `token` and `command`."""
-        answer = self.http.post("/api/v1/machines", json={"name": name}, headers=self.as_operator)
+        """Add a fresh machine; the answer holds `machine_id`, `token` and `command`."""
+        body = {"name": name, "careful": False}
+        answer = self.http.post("/api/v1/machines", json=body, headers=self.as_operator)
         assert 201 == answer.status_code, answer.text
         return answer.json()
 

@@ -90,7 +90,8 @@ class HomeNetwork:
         assert up.poll() is None, said.read_text()
 
     def enrol(self, name: str) -> None:
-        self.on(name, json.loads(self.muster("machine", "add", name, "--json"))["command"])
+        added = self.muster("machine", "add", name, "--no-careful", "--json")
+        self.on(name, json.loads(added)["command"])
 
     def configure_router(self) -> None:
         """Restart the DHCP server with the present leases."""

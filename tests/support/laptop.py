@@ -205,7 +205,7 @@ class Laptop:
         assert f"This PC is {new}." in stand.serial("pc")
 
     def enrol(self, name: str) -> None:
-        self._run_on(name, self.muster("machine", "add", name, "--json")["command"])
+        self._run_on(name, self.muster("machine", "add", name, "--no-careful", "--json")["command"])
 
     def wait_until_ready(self, *names: str) -> None:
         lines = [f"{name} is now in state ready" for name in names]

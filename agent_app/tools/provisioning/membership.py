@@ -20,7 +20,6 @@ from fleet.machines.install_plans import pc_line
 from fleet.machines.records import Machine
 
 _SHOWN = 5
-_CAREFUL = {"type": "boolean", "description": "Keep its host name, passwords and other settings."}
 _OF_A_MEMBER = {each.tool_name: each.schema(for_tool=True) for each in retire_machine.filled}
 
 
@@ -60,14 +59,14 @@ class MemberTools(ToolSet):
         )
 
     @tool(
-        takes({"name": {**MACHINE, "maxLength": 63}, "careful": _CAREFUL}, "name"),
+        takes({"name": {**MACHINE, "maxLength": 63}}, "name"),
         Risk.WRITE,
         titled=titled("operation-add-machine"),
         settle=_settle_name,
     )
     async def add_machine(self, given: Arguments, caller: Caller) -> ToolResult:
         """Make a name known for a machine that runs Debian already."""
-        name = (await self._api.add(given["name"], careful=given.get("careful", False))).name
+        name = (await self._api.add(given["name"])).name
         # The reply names a command instead of the token, which no conversation may hold.
         key = "state-added" if caller.origin is Origin.PAGE else "member-added"
         text = translate(key, caller.language, name=name)

@@ -58,7 +58,7 @@ function EnrolmentLine() {
   const ask = submitted(async fields => {
     const wanted = fields.name.toLowerCase();
     try {
-      await act("add_machine", { name: wanted, careful: true });
+      await act("add_machine", { name: wanted });
       setState({ name: wanted, line: "", error: "" });
     } catch (failure) {
       setState({ name: "", line: "", error: messageOf(failure) });

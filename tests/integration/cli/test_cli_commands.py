@@ -40,7 +40,7 @@ def test_an_added_machine_is_listed_shown_and_retired(home: Path):
     added = from_json(muster(home, "machine", "add", "node-3", "--json"))
     assert isinstance(added, dict)
     assert {"machine_id", "token", "command"} == set(added)
-    assert added["token"] in added["command"]
+    assert f"MUSTER_CAREFUL=1 MUSTER_TOKEN={added['token']}" in added["command"]
     listed = from_json(muster(home, "machine", "list", "--json"))
     assert isinstance(listed, list)
     assert [("node-3", "approved")] == [(m["name"], m["state"]) for m in listed]

@@ -66,8 +66,8 @@ def test_a_reinstallation_ends_the_mode(opened) -> None:
         assert {} == machines.get(session, machine.id).variables
 
 
-def test_the_api_gives_a_careful_line(sqlite_api) -> None:
-    body = {"name": "nas", "careful": True, "allow": ["swap"]}
+def test_the_api_gives_a_careful_line_by_default(sqlite_api) -> None:
+    body = {"name": "nas"}
     http, key = sqlite_api.http, sqlite_api.as_operator
     added = http.post("/api/v1/machines", json=body, headers=key).json()
     assert "| MUSTER_CAREFUL=1 MUSTER_TOKEN=" in added["command"]

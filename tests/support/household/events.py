@@ -95,7 +95,7 @@ def enrol(house: House) -> None:
 def add_member(house: House, pc: str) -> None:
     house.add_pc(pc)
     house.on(pc, docker_settings(house.address(KEEPER)))
-    house.on(pc, house.muster("machine", "add", pc, "--json")["command"])
+    house.on(pc, house.muster("machine", "add", pc, "--no-careful", "--json")["command"])
 
     def is_ready() -> bool:
         return (pc, "ready") in [(x["name"], x["state"]) for x in house.node.machines()]

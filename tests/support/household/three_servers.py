@@ -109,5 +109,5 @@ def _add_members(house: House, pcs: Sequence[str]) -> None:
         return {"ready"} == states
 
     for pc in pcs:
-        house.on(pc, house.muster("machine", "add", pc, "--json")["command"])
+        house.on(pc, house.muster("machine", "add", pc, "--no-careful", "--json")["command"])
     wait_for("the members to be ready", are_ready, SECONDS)

@@ -68,7 +68,7 @@ def paths_in(release: str) -> ContainerPaths:
     """The mounts whose data is in the backup; none for a missing or damaged release. Pure."""
     with suppress(ValueError, LookupError, TypeError, AttributeError):
         parsed = json.loads(release)
-        places = {_VOLUME: "", **parsed.get("joined", {})}
+        places = {_VOLUME: "", **parsed.get("joined", {}), **parsed.get("joined_files", {})}
         mounts = {
             Mount(str(each.target), str(Path(place, source.relative_to(path))), each.service)
             for each in mounts_of(parsed["compose"], Path(_VOLUME))

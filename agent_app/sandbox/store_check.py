@@ -1,6 +1,7 @@
 """How well an application of a store fits Muster, by what `job validate` says about it."""
 
 from agent_app.sandbox.store_file import read_store
+from fleet.applications.compose.backup_choices import expected
 from fleet.applications.compose.portable import ComposeChoices
 from fleet.applications.compose.privileges import machine_bound
 from fleet.applications.compose.release import web_port
@@ -33,7 +34,7 @@ def check(settings: Settings, entry: Entry) -> Checked:
     except InvalidRequest as error:
         return Checked(name=entry.name, reasons=(one_line(error.detail, 600),))
     assert app  # noqa: S101 - for the type checker
-    outside, has_address = machine_bound(app.config), bool(web_port(app))
+    outside, has_address = machine_bound(expected(app).config), bool(web_port(app))
     reasons = [] if has_address else [Text("store-no-address", port=entry.port or "none")]
     if outside:
         reasons.append(Text("store-outside", paths=one_line(", ".join(outside))))

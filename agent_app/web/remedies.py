@@ -152,6 +152,7 @@ def _buttons(
         "agent_down": [tab("journal", unit=subject), check_cluster],
         "certificate_expiring:member": [check_cluster],
         "job_down job_failed model_down database_in_container": [view("job", "cluster", subject)],
+        "mount_not_backed_up": [view("job", "cluster", subject)],
         "backup_failed backup_copy_failed backup_old backup_future": [backups, back_up],
         "volume_backup_failed volume_backup_old volume_backup_future": [backups, back_up],
         "volume_backup_inconsistent volume_pause_long": [backups, back_up],

@@ -234,11 +234,11 @@ def deploy(
 
 
 def _expected_summary(loaded: Settings, application: Application) -> Summary:
-    """The summary before a machine is chosen, assuming that all written folders are backed up."""
+    """The summary before a machine is chosen, assuming that all written paths are backed up."""
     from catalogue.applications.previews.placing import summary
-    from fleet.applications.compose.backup_choices import undecided, with_defaults
+    from fleet.applications.compose.backup_choices import expected
 
-    return summary(loaded, with_defaults(application, undecided(application.config)))
+    return summary(loaded, expected(application))
 
 
 def _answered(file: JobFile, plan: JobPlan) -> JobFile:

@@ -15,12 +15,13 @@ from typing import Annotated, Any
 from pydantic import Field, TypeAdapter
 
 from clients.ssh.client import error_output, run
-from clients.ssh.shell import SECONDS, Shell
-from fleet.applications import bundle, outside_folders
+from clients.ssh.shell import Shell
+from fleet.applications import bundle
 from fleet.applications.changes import Comparison
 from fleet.applications.compose.application import Application
 from fleet.applications.compose.checks import Database
 from fleet.applications.compose.needs import PROBE, Need
+from fleet.applications.compose.privileges import places
 from fleet.applications.compose.release import pinned, release_of
 from fleet.applications.description import Description
 from fleet.applications.fit import Host, Listener, Route
@@ -109,16 +110,6 @@ class Runner:
         found = self.shell.output(["sh", "-c", PROBE, "sh", *words]).split() if needs else ()
         return [need for number, need in enumerate(needs) if f"lacks-{number}" in found]
 
-    def measure(self, paths: Sequence[str]) -> dict[str, outside_folders.Found]:
-        """What is at each path, and its size. This works before the role has run."""
-        seconds = SECONDS + outside_folders.MEASURE_SECONDS * len(paths)
-        text = self.shell.output(["sh", "-c", outside_folders.PROBE, "sh", *paths], seconds=seconds)
-        with suppress(ValueError):
-            return outside_folders.parse(paths, text)
-        raise localized(
-            ConfigurationFailed, "outside-not-measured", machine=self.shell.machine.name
-        )
-
     def resolve(self, application: Application, kept: Mapping[str, str]) -> dict[str, str]:
         """Pin each image that `kept` lacks. Raises InvalidRequest for an image for another CPU."""
         return self._resolve(_platforms(application), kept)
@@ -168,6 +159,11 @@ class Runner:
     def databases(self, name: str) -> tuple[Database, ...]:
         """Those in the layers of an application's containers. The runner is sent along."""
         return self._ask("databases", tuple[Database, ...], program=bundle.program(), name=name)
+
+    def join(self, folder: str, application: Application) -> None:
+        """Add the application's joined paths to a volume's release. The runner is sent along."""
+        joined = places(application.config)
+        self._ask("join", None, program=bundle.program(), folder=folder, places=joined)
 
     def pins(self, folder: str) -> dict[str, str]:
         """The pinned name of each image in a volume's release."""

@@ -11,6 +11,7 @@ from pydantic import Field
 
 from fleet.applications import changes
 from fleet.applications.compose.application import Application, Closed
+from fleet.applications.compose.privileges import BY_DEFAULT, JOINED
 from fleet.applications.compose.release import release_of
 from fleet.applications.records import Version
 from fleet.base.frozen import Frozen
@@ -46,8 +47,13 @@ class Release(Frozen):
 
     @property
     def definition(self) -> dict[str, Any]:
-        """The Compose file with its tags, and without the volumes that only the images declare."""
+        """The Compose file with its tags, and without the volumes that only the images declare.
+
+        It lacks the lists of paths in the backup too: those grow while the version runs.
+        """
         compose, tags = json.loads(json.dumps(self.compose)), {x: t for t, x in self.pins.items()}
+        for key in (JOINED, BY_DEFAULT):
+            compose.pop(key, None)
         for name, service in compose["services"].items():
             service["image"] = tags.get(service["image"], service["image"])
             for mount in [each for each in service.get("volumes", ()) if _is_anonymous(name, each)]:

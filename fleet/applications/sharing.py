@@ -24,6 +24,10 @@ class User(NamedTuple):
     `unsaved` are the paths and volumes that its backups lack. `left_out` are the mounts in its
     volume that they lack: unlike those, they follow a move. Those joined `by_default` were not
     asked for. `in_containers` are the databases in its containers' own layers.
+
+    Single files and the system's own folders are `apart` from the `paths`: each application backs
+    them up for itself. A restore never replaces a `protected` path, but fills the volume instead.
+    The owner has excluded the `declined` paths.
     """
 
     name: str
@@ -35,11 +39,26 @@ class User(NamedTuple):
     left_out: tuple[str, ...] = ()
     by_default: tuple[str, ...] = ()
     in_containers: tuple[str, ...] = ()
+    apart: tuple[str, ...] = ()
+    protected: tuple[str, ...] = ()
+    declined: tuple[str, ...] = ()
 
     @property
     def kept(self) -> list[str]:
         """The machine's folders that it backs up."""
         return [each for each in self.joined if each in self.paths]
+
+    @property
+    def in_volume(self) -> list[str]:
+        """The joined paths that a move or a restore has put into its volume."""
+        return [each for each in self.joined if each not in (*self.paths, *self.apart)]
+
+    def without(self, folders: Collection[str]) -> User:
+        """The user once these folders have moved into its volume."""
+        paths, apart = (
+            tuple(x for x in each if not is_in(x, folders)) for each in (self.paths, self.apart)
+        )
+        return self._replace(paths=paths, apart=apart)
 
 
 class SharedFolder(NamedTuple):
@@ -65,9 +84,12 @@ class Route(NamedTuple):
     """What putting an application's backup on a machine does to the `folders` that it shares.
 
     `written` has the paths that are replaced there, each with the others that use it there.
-    Another application's backup has the `brought` paths. `foreign` are the paths of the others
-    on its own machine, if it stays there. There, the `spared` paths keep their files: the owner
-    has not asked for their backup, and other programs may use them too.
+    Another application's backup has the `brought` paths. If it stays on its machine, the other
+    applications there use the `foreign` paths, the `declined` ones are left out, and of its own
+    paths, the `returning` ones go back. The shared folders in `spared` keep their files then,
+    because the owner has not asked for their backup.
+
+    Only the `replaceable` paths may be restored where they are. The others go into the volume.
     """
 
     folders: Sequence[SharedFolder] = ()
@@ -75,6 +97,9 @@ class Route(NamedTuple):
     brought: Sequence[str] = ()
     foreign: Sequence[str] = ()
     spared: Sequence[str] = ()
+    declined: Sequence[str] = ()
+    returning: Sequence[str] = ()
+    replaceable: Sequence[str] = ()
 
     def limited_to(self, only: str) -> Route:
         """For a restore of one path in the volume, or without one of the whole volume."""
@@ -83,25 +108,36 @@ class Route(NamedTuple):
             return self._replace(written=written)
         written = {p: names for p, names in self.written.items() if overlap(only, place_of(p))}
         folders = [x for x in self.folders if any(overlap(x.path, p) for p in written)]
-        return self._replace(folders=folders, written=written, spared=())
+        returning = [x for x in self.returning if is_in(place_of(x), [only])]
+        return self._replace(folders=folders, written=written, spared=(), returning=returning)
 
 
 def user_of(application: Application, machine: str) -> User:
     config = application.config
-    mounted = (x.source for x in privileges.mounts(config) if x.holds_data)
-    paths = tuple(sorted({normpath(each) for each in mounted if each.startswith("/")}))
-    joined, unsaved = privileges.joined(config), privileges.machine_bound(config)
-    choices = left_out.of(config), backup_choices.by_default(config)
-    return User(application.name, machine, paths, joined, unsaved, (), *choices)
+    mounted = [x for x in privileges.mounts(config) if x.holds_data and x.source.startswith("/")]
+
+    def paths(mounts: Iterable[privileges.Mount]) -> tuple[str, ...]:
+        return tuple(sorted({normpath(each.source) for each in mounts}))
+
+    return User(
+        application.name,
+        machine,
+        paths=paths(each for each in mounted if each.is_shareable),
+        joined=privileges.joined(config),
+        unsaved=privileges.machine_bound(config),
+        left_out=left_out.of(config),
+        by_default=backup_choices.by_default(config),
+        apart=paths(each for each in mounted if not each.is_shareable),
+        protected=paths(each for each in mounted if not each.is_replaceable),
+        declined=tuple(sorted(backup_choices.unwanted(config))),
+    )
 
 
 def with_version(users: Iterable[User], application: Application, machine: str) -> list[User]:
     """The users once this version runs. What has moved into its volume stays there."""
     others, new = {each.name: each for each in users}, user_of(application, machine)
     old = others.pop(new.name, new)
-    private = {*old.joined} - {*old.paths}
-    paths = tuple(each for each in new.paths if not is_in(each, private))
-    return [*others.values(), new._replace(paths=paths, former=old.former)]
+    return [*others.values(), new.without(old.in_volume)._replace(former=old.former)]
 
 
 def is_in(path: str, folders: Iterable[str]) -> bool:
@@ -173,9 +209,20 @@ def route(users: Sequence[User], name: str, target: str, along: Collection[str] 
     # A former machine still has its joined paths in their places.
     shared += [p for p in own.joined if target in own.former and users_of(p, there)]
     written = {path: users_of(path, there) for path in shared if not is_in(path, brought)}
-    foreign = [path for each in there for path in each.paths if target == own.machine]
-    spared = [path for path in own.by_default if path in own.kept and target == own.machine]
-    return Route(folders, written, brought, foreign, spared)
+    replaceable = [path for path in own.joined if path not in own.protected]
+    if target != own.machine:
+        return Route(folders, written, brought, replaceable=replaceable)
+    foreign = [path for each in there for path in each.paths]
+    # A system's folder around a path, such as /, makes no claim to it.
+    foreign += [p for p in own.joined if any(is_in(x, [p]) for each in there for x in each.apart)]
+    at_home = [path for path in own.joined if path not in own.in_volume]
+    returning = [path for path in at_home if not any(overlap(path, each) for each in foreign)]
+    spared = [
+        path
+        for path in at_home
+        if path not in returning and (path in own.by_default or path in own.apart)
+    ]
+    return Route(folders, written, brought, foreign, spared, own.declined, returning, replaceable)
 
 
 def left_on(users: Sequence[User], machine: str, name: str) -> dict[str, tuple[str, ...]]:

@@ -60,6 +60,8 @@ class Summary(Frozen):
     """What its root privileges expose on the control node."""
     left_out: Sequence[str] = Field(default=(), exclude_if=not_)
     """The mounts in its volume that backups leave out."""
+    unchecked: Sequence[str] = Field(default=(), exclude_if=not_)
+    """The paths in `backed_up` that may turn out to be sockets or devices."""
     closed: Closed = Field(default="", exclude_if=not_)
     detached: Sequence[str] = Field(default=(), exclude_if=not_)
     """The services that get a private network instead of theirs while it is closed."""
@@ -70,6 +72,10 @@ class Summary(Frozen):
         declared = [translate("compose-image-volumes", language)] if self.is_application else []
         unmounted = [translate("compose-unmounted", language)] if self.is_application else []
         skipped = [translate("left-out-mount", language, source=each) for each in self.left_out]
+        saved = [
+            translate("outside-if-data", language, path=x) if x in self.unchecked else x
+            for x in self.backed_up
+        ]
         web = self.web and self.web.text(is_closed=bool(self.closed))
         rows = {
             "compose-control-node": [
@@ -86,7 +92,7 @@ class Summary(Frozen):
             "compose-images": [f"{image} ({name})" for name, image in self.images.items()] or none,
             "compose-ports": list(_ranges(self.ports)) or none,
             "compose-memory": [f"{self.memory_mb} MiB"],
-            "compose-backed-up": [*self.backed_up, *declared] or none,
+            "compose-backed-up": [*saved, *declared] or none,
             "compose-outside-backup": [*skipped, *self.outside_backup, *unmounted] or none,
             "compose-files": self.files,
         }
@@ -136,6 +142,9 @@ def summary_of(application: Application, known: Sequence[KnownFolder] = ()) -> S
         root=sorted(f"{what} ({name})" for name, what, is_root in given if is_root),
         privileges=sorted(f"{what} ({name})" for name, what, is_root in given if not is_root),
         backed_up=sorted(saved),
+        unchecked=sorted(
+            {x.source for x in mounted if x.is_joined and x.is_system and not x.found}
+        ),
         left_out=skipped,
         outside_backup=sorted({each.source for each in mounted if not each.is_backed_up}),
         files=list(application.files),

@@ -2,7 +2,7 @@
 
 from fleet.applications import layers, records
 from fleet.applications.compose.privileges import place_of
-from fleet.applications.sharing import User, is_in, user_of
+from fleet.applications.sharing import User, user_of
 from fleet.backups import volume_status
 from fleet.cluster import volumes
 from fleet.cluster.volumes import Volume
@@ -24,14 +24,16 @@ def read(settings: Settings) -> list[User]:
 def _as_surveyed(version: records.Version, volume: Volume, last: volume_status.Latest) -> User:
     """An application's use of folders, corrected by the mounts that its last backup saw.
 
-    A joined path that the backup did not see is either new, or was put into the volume by a move.
+    A joined path that the backup did not see is either new, or was put into the volume.
     """
     user = user_of(version.application, volume.machine)._replace(former=tuple(volume.former))
     unseen = [p for p in user.joined if not any(x.endswith(f"/{place_of(p)}") for x in last.mounts)]
+    user = user.without(inside := [each for each in unseen if each in last.in_volume])
+    unseen = [each for each in unseen if each not in inside]
     if not last.saved_at:
         return user
     if not volume.former:
         return user._replace(unsaved=(*user.unsaved, *unseen))
     if last.saved_at.timestamp() < version.revision / 1e9:  # the time of its release
         return user
-    return user._replace(paths=tuple(each for each in user.paths if not is_in(each, unseen)))
+    return user.without(unseen)

@@ -58,6 +58,8 @@ class Latest(Frozen):
     """With `size` and `files`, what the next backup expects to find."""
     left_out: tuple[str, ...] = ()
     """The application's mounts that the backup lacks, and that `size` does not count."""
+    in_volume: tuple[str, ...] = ()
+    """The application's outside paths that restores have put into the volume."""
     copied_to: str | None = None
     """The other repository, once it has a backup too."""
     copy_saved_at: datetime | None = None

@@ -9,7 +9,7 @@ from datetime import datetime
 from sqlalchemy.orm import Session
 
 from fleet.applications import layers
-from fleet.backups import problems, replacement, volume_problems
+from fleet.backups import problems, replacement, unsaved_mounts, volume_problems
 from fleet.backups import status as backup_status
 from fleet.base.finding import Finding
 from fleet.cluster import servers, standby, standby_report, volumes
@@ -60,6 +60,7 @@ def snapshot(
         *(finding for each in watched for finding in each.findings),
         *problems.find(settings, session, fleet, now),
         *layers.findings(settings),
+        *unsaved_mounts.findings(settings),
         *_of_standby(session, settings, fleet, now, started_at),
         *requests.waiting_approvals(alerts.approvals(session, now), delay),
         *requests.failed_setups(fleet, failed),

@@ -32,6 +32,7 @@ from tasks.backups import prune, work
 from tasks.backups.local import recreate_if_gone
 from tasks.backups.volumes.folder import RemoteFolder
 from tasks.backups.volumes.jobs import VolumeJobs
+from tasks.backups.volumes.joining import join_mounts
 from tasks.backups.volumes.repository import OnlyInconsistent, VolumeRepository
 from tasks.backups.volumes.transfer import Pause
 from tasks.backups.waking import wake_keepers
@@ -180,6 +181,7 @@ def _attempt(
     outcome = partial(Outcome, volume=volume.name, machine=volume.machine)
     try:
         with step(f"back up the volume {volume}") as progress:
+            join_mounts(settings, jobs.fleet, machine, volume)
             options = {"as_is": as_is, "progress": progress, "left_out": left_out}
             backup = save_with_jobs(partial(_in_either, settings, repository, **options), jobs)
     except OnlyInconsistent as error:

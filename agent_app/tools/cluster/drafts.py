@@ -272,7 +272,7 @@ def plan(
         ports=sorted(published - {0, *(app.moved_ports.values() if app else ())})[:_PORT_FIELDS],
         conflicts=list(found.conflicts),
         outside=privileges.joinable(app.config) if app else [],
-        mounts=left_out.offered(app) if app else {},
+        mounts=_skippable(app, found.too_large) if app else {},
         too_large=found.too_large,
         kept=_in_force(app) if app else None,
         notes=notes_of(file, settings.domain, wish.language) if wish.store else None,
@@ -284,6 +284,12 @@ def _kept_secrets(home: Path, file: JobFile) -> list[str]:
     before = file.application and records.deployed(home, file.application.name)
     old = before.secrets().values if before else {}
     return [name for name, value in file.secrets().values.items() if old.get(name) == value]
+
+
+def _skippable(app: Application, asked: Sequence[str]) -> dict[str, str]:
+    """The mounts in its volume, and those outside that are in no backup and not `asked` about."""
+    unsaved = (each for each in backup_choices.undecided(app.config) if each not in asked)
+    return left_out.offered(app) | dict.fromkeys(unsaved, "")
 
 
 def _in_force(app: Application) -> portable.ComposeChoices:

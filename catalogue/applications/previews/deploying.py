@@ -12,7 +12,7 @@ from clients.ssh.shell import Shell
 from fleet.applications import advice, changes, job_files, layers, records
 from fleet.applications.compose import backup_choices
 from fleet.applications.compose.application import Application
-from fleet.applications.compose.privileges import joined
+from fleet.applications.compose.privileges import joinable, joined
 from fleet.applications.job_files import JobFile
 from fleet.base.messages import LANGUAGES, Text
 from fleet.cluster import servers, standby
@@ -50,8 +50,10 @@ def review(
         too_large = tuple[str, ...]()
         if not place.obstacles:
             application = application.model_copy(update={"machine": place.machine.name})
-            folders = outside_folders.decide(cluster, application, place.machine, set_up)
-            application = backup_choices.with_defaults(application, folders.joining)
+            application, folders = outside_folders.decide(
+                cluster, application, place.machine, set_up
+            )
+            _require_data(application)
             too_large, drawbacks = tuple(folders.questions), (*place.drawbacks, *folders.notes)
             place = place._replace(obstacles=[*folders.questions.values()], drawbacks=drawbacks)
         file = file.model_copy(update={"application": application})
@@ -91,6 +93,14 @@ def _require_joined_apart(settings: Settings, application: Application) -> None:
         if reached := placing.summary(settings, application).reaches.get(path):
             owner = Text("compose-owner", **dict(reached[0]))
             raise refusal("compose-joins-other-data", path=path, owner=owner)
+
+
+def _require_data(application: Application) -> None:
+    """Only the machine can tell that the owner has asked for the backup of a socket or a device."""
+    possible = joinable(application.config)
+    for path in backup_choices.backed_up(application.config):
+        if path not in possible:
+            raise refusal("compose-cannot-join", path=path, known=", ".join(possible) or "-")
 
 
 def awaits_data(cluster: Cluster, name: str) -> bool:

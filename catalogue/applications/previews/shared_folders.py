@@ -9,7 +9,7 @@ from catalogue.operation import refusal
 from fleet.applications import sharing
 from fleet.applications.compose import backup_choices, left_out
 from fleet.applications.compose.application import Application
-from fleet.applications.compose.privileges import place_of
+from fleet.applications.compose.privileges import joined
 from fleet.applications.sharing import Route, User
 from fleet.backups import folder_users
 from fleet.base.messages import Text
@@ -49,12 +49,19 @@ def of_rollback(users: Sequence[User], earlier: Application) -> Iterator[Text]:
     for each in both.values():
         is_kept = any(sharing.is_in(each.path, x.kept) for x in after if x.machine == machine)
         yield each.text("loses-backup" if each.keeper and not is_kept else "untouched")
-    yield from _of_spared(name, sharing.route(users, name, machine))
+    route = sharing.route(users, name, machine)
+    saved = [each for each in route.returning if each in joined(earlier.config)]
+    yield from _of_outside(name, route._replace(returning=saved))
+    for path in (each for each in route.returning if each not in saved):
+        yield Text("outside-not-in-backup", path=sanitize(path, 200))
 
 
-def _of_spared(name: str, route: Route) -> Iterator[Text]:
-    for path in route.spared:
-        yield Text("outside-stays", path=sanitize(path, 200), job=name, place=place_of(path))
+def _of_outside(name: str, route: Route) -> Iterator[Text]:
+    for path in route.returning:
+        key = "outside-goes-back" if path in route.replaceable else "outside-goes-into-volume"
+        yield Text(key, path=sanitize(path, 200), job=name)
+    for path in (x for x in route.spared if not any(overlap(x, y.path) for y in route.folders)):
+        yield Text("outside-stays", path=sanitize(path, 200))
 
 
 def of_removal(users: Sequence[User], name: str, *, delete_data: bool) -> Iterator[Text]:
@@ -116,7 +123,7 @@ class Placing:
             lines[path] = [Text("sharing-not-saved", **words, **where)]
         along = [Text("sharing-along", names=", ".join(self.names[1:]))]
         found = [line for path in sorted(lines) for line in lines[path]]
-        found += [line for name in self.names for line in _of_spared(name, self.route(name))]
+        found += [line for name in self.names for line in _of_outside(name, self.route(name))]
         moves_several = self.is_move and len(self.names) > 1
         return [*found, *(along if moves_several else ()), *self._of_left_out()]
 

@@ -14,7 +14,6 @@ PROBE = f"""number=0
 while [ $# -gt 0 ]; do
     case $1 in
     device | path | data | system) [ -e "$2" ] ;;
-    folder) [ -d "$2" ] || [ ! -e "$2" ] ;;
     direct) [ "$(realpath --canonicalize-missing -- "$2")" = "$2" ] ;;
     disk) [ -e "$2" ] || mountpoint --quiet {data_disk.MOUNT} ;;
     interface) ip link show dev "$2" ;;
@@ -55,7 +54,6 @@ def needs(
     config = application.config
     found = {*_of_mounts(config), *_of_resources(config)}
     found |= {need for each in application.services.values() for need in _of_service(each)}
-    found |= {Need("folder", each) for each in joined(config)}
     found |= {Need("direct", each.replace("$", "$$")) for each in outside_paths(application)}
     follow = tuple(f"{x}/" for x in joined(config) if deployed and x in joined(deployed.config))
     arriving = tuple(f"{each}/" for each in brought)
@@ -75,7 +73,7 @@ def _of_mounts(config: Config) -> Iterator[Need]:
         if mount.is_shared:
             yield Need("disk", mount.source)
         is_ours = (mount.is_shared or mount.is_joined) and mount.source not in files
-        optional = "data" if mount.holds_data else "system"
+        optional = "data" if mount.holds_data and mount.is_owners_path else "system"
         yield Need(optional if is_ours or mount.source in made else "path", mount.source)
 
 

@@ -20,6 +20,8 @@ BY_DEFAULT = "x-muster-backup-by-default"
 """The key that lists those of them that have joined without the owner's request."""
 DECLINED = "x-muster-no-backup"
 """The key that lists the machine's paths that the owner has left out of the backup."""
+FOUND = "x-muster-found"
+"""The key that lists the mounted paths by what their machine has there: see `Mount.found`."""
 
 _HARMLESS = {
     # Docker's defaults, and those that stay inside the container's own namespaces.
@@ -58,11 +60,6 @@ _SYSTEM = re.compile(
 )
 _OWNERS_ON_DATA_DISK = re.compile(rf"{data_disk.MOUNT}/(?!volumes(/|$)|muster-|lost\+found).+")
 _PUBLIC = re.compile(r"/(etc/(localtime|timezone|ssl/certs)|usr/share|(usr/)?lib/modules)(/.*)?")
-# Every machine has its own, and they hold no application's data.
-_NO_DATA = re.compile(
-    r"/|/(dev|proc|sys|tmp|(var/)?run|var/(log|lib/docker)/?$)(/.*)?|/.*\.sock"
-    r"|/etc/(group|hostname|hosts|machine-id|os-release|passwd|resolv\.conf)"
-)
 _EXPOSURES = {
     "privileged": "privileged",
     "network": "network_mode: host",
@@ -71,8 +68,7 @@ _EXPOSURES = {
     "docker": r"volumes: .*/docker\.sock",
     "clock": "(?i)cap_add: (CAP_)?SYS_TIME",
 }
-_REMOVABLE = "/run/media/"
-_NOT_ON_DISK = {"cifs", "nfs", "nfs4", "smb3", "tmpfs"}
+_REMOTE = {"cifs", "nfs", "nfs4", "smb3"}
 
 
 class Privilege(NamedTuple):
@@ -91,6 +87,12 @@ class Mount(NamedTuple):
     is_joined: bool = False
     target: str = ""
     """Its path in the container; empty for a secret or a config."""
+    found: str = ""
+    """What the machine has at the path; empty until it has been asked.
+
+    That is a `folder`, a `file`, a folder behind a `link`, a `remote` one, one that the `system`
+    has installed, `none` for no data, or an `exit`: a link that leads out of another mount.
+    """
 
     @property
     def is_shared(self) -> bool:
@@ -110,9 +112,18 @@ class Mount(NamedTuple):
 
     @property
     def holds_data(self) -> bool:
-        """False for sockets, devices and the system's own files."""
-        is_systems = _PUBLIC.fullmatch(self.source) or _NO_DATA.fullmatch(self.source)
-        return not is_systems or self.source.startswith(_REMOVABLE)
+        """Until its machine has been asked, only a read-only path of the system counts as none."""
+        return self.found != "none" if self.found else self.is_writable or not self.is_system
+
+    @property
+    def is_replaceable(self) -> bool:
+        """Whether a restore may replace the path itself. Any other goes into the volume."""
+        return not self.is_system and self.found in {"", "folder", "remote"}
+
+    @property
+    def is_shareable(self) -> bool:
+        """Whether it can follow several applications to the same path on another machine."""
+        return self.found not in {"file", "system"} if self.found else not self.is_system
 
     @property
     def is_backed_up(self) -> bool:
@@ -123,9 +134,28 @@ def joined(config: Config) -> tuple[str, ...]:
     return tuple(config.get(JOINED, ()))
 
 
+def found_at(config: Config) -> dict[str, str]:
+    return {path: kind for kind, paths in config.get(FOUND, {}).items() for path in paths}
+
+
+def places(config: Config) -> dict[str, dict[str, str]]:
+    """A release's keys that say where the volume's backups have the `joined` paths."""
+    found = found_at(config)
+    files = [each for each in joined(config) if found.get(each) == "file"]
+    return {
+        "joined": {each: place_of(each) for each in joined(config) if each not in files},
+        "joined_files": {each: file_place_of(each) for each in files},
+    }
+
+
 def place_of(path: str) -> str:
     """Where a volume's backups have a path of the machine."""
     return "outside/" + quote(path[1:]).replace("-", "%2D").replace("/", "-")
+
+
+def file_place_of(path: str) -> str:
+    """Like `place_of`, for a single file. No place has a space in it."""
+    return f"{place_of(path)}/{posixpath.basename(path).replace(' ', '%20')}"
 
 
 def anonymous_name(service: str, target: str) -> str:
@@ -134,14 +164,17 @@ def anonymous_name(service: str, target: str) -> str:
 
 
 def joinable(config: Config) -> list[str]:
-    """The mounted paths that can join the backup. A restore must not replace a system's files."""
-    paths = {x.source for x in mounts(config) if x.holds_data and not x.is_system}
+    """The mounted paths that can join the backup, for all that is known of them."""
+    paths = {x.source for x in mounts(config) if x.found != "none"}
     return sorted(x for x in paths if x.startswith("/") and x.isprintable() and "$" not in x)
 
 
 def mounts(config: Config) -> Iterator[Mount]:
-    folders = tuple(f"{each}/" for each in joined(config))
-    return (x._replace(is_joined=f"{x.source}/".startswith(folders)) for x in _mounts(config))
+    folders, found = tuple(f"{each}/" for each in joined(config)), found_at(config)
+    for mount in _mounts(config):
+        kind = found.get(mount.source, mount.found)
+        is_joined = f"{mount.source}/".startswith(folders) and kind != "exit"
+        yield mount._replace(is_joined=is_joined, found=kind)
 
 
 def _mounts(config: Config) -> Iterator[Mount]:
@@ -157,7 +190,8 @@ def _mounts(config: Config) -> Iterator[Mount]:
             if options.get("o") == "bind" and "device" in options and not is_foreign:
                 yield mount._replace(source=options["device"])
             elif each["type"] != "tmpfs":
-                yield mount._replace(is_foreign=is_foreign or bool(options))
+                found = "none" if options.get("type") == "tmpfs" else ""
+                yield mount._replace(is_foreign=is_foreign or bool(options), found=found)
         for kind in ("secrets", "configs"):
             used = (config[kind][each["source"]] for each in service.get(kind, ()))
             yield from (Mount(name, each["file"], False) for each in used if "file" in each)
@@ -167,7 +201,7 @@ def machine_bound(config: Config) -> tuple[str, ...]:
     """The paths and volumes whose data does not follow the application to another machine."""
     found = {each.source for each in mounts(config) if each.holds_data and not each.is_backed_up}
     for name, volume in config.get("volumes", {}).items():
-        if volume.get("driver_opts", {}).get("type") in _NOT_ON_DISK:
+        if volume.get("driver_opts", {}).get("type") in _REMOTE:
             found.discard(name)
     return tuple(sorted(found))
 

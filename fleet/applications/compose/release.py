@@ -55,8 +55,7 @@ def labelled(application: Application, key: str) -> Iterator[tuple[str, str]]:
 
 def outside_paths(application: Application) -> list[str]:
     """The machine's paths that it may use without root's privileges, if they are what they seem."""
-    is_root = application.is_root
-    found = (x for x in privileges.mounts(application.config) if x.is_joined or not is_root)
+    found = () if application.is_root else privileges.mounts(application.config)
     return sorted({normpath(f"/.{x.source}").replace("$$", "$") for x in found if x.is_owners_path})
 
 
@@ -76,6 +75,7 @@ def release_of(
 ) -> str:
     """`pins` maps images to their pinned names, and `declared` those to their VOLUME paths."""
     compose = dialect.readable(application.config)
+    compose.pop(privileges.FOUND, None)  # no reason for a restart
     services = compose["services"]
     servers = [name for name, service in services.items() if _is_server(service)]
     if application.closed == "all":
@@ -130,8 +130,8 @@ def _users(application: Application) -> dict[str, Any]:
 def _outside_folders(application: Application) -> dict[str, Any]:
     """For the runner's outside.py. Empty keys are left out, since any change means a restart."""
     shared = {x.source for x in privileges.mounts(application.config) if x.is_shared}
-    places = {path: privileges.place_of(path) for path in privileges.joined(application.config)}
-    found = {"joined": places, "shared": sorted(each.replace("$$", "$") for each in shared)}
+    found: dict[str, Any] = {"shared": sorted(each.replace("$$", "$") for each in shared)}
+    found |= privileges.places(application.config)
     return {key: each for key, each in found.items() if each}
 
 

@@ -1,8 +1,10 @@
 ## What an application writes outside of its own folder
 
 outside-not-saved = { $path } wird NICHT gesichert, denn { $why ->
-        [file] es ist eine einzelne Datei. Binde stattdessen ihren Ordner ein, oder lege sie neben die Compose-Datei.
-        [link] der Pfad führt durch einen symbolischen Link. Binde stattdessen den Ordner ein, zu dem er führt.
+        [exit] es ist ein symbolischer Link, der aus einer anderen Einbindung hinausführt. Binde stattdessen den Ordner ein, zu dem er führt.
+        [around] eine Einbindung darin ist ausgenommen. Um beide zu sichern, setze das Häkchen oder nutze --back-up { $path }
+        [volume] Docker hält dieses Volume außerhalb des Ordners der Anwendung. Deklariere es ohne `external`, Treiber und Optionen.
+        [name] der Name enthält ein $ oder ein Steuerzeichen. Benenne den Pfad um.
         [remote] der Ordner liegt auf einem anderen Computer. Um ihn von hier aus zu sichern, setze das Häkchen oder nutze --back-up { $path }
        *[reserved] der Ordner überschneidet sich mit einem anderen Volume oder mit Musters eigenen Dateien. Binde stattdessen einen eigenen Ordner ein.
     }
@@ -12,7 +14,11 @@ outside-too-large = { $path } enthält bis zu { $size }, und { $free ->
     }. Soll der Ordner gesichert werden? Setze eines seiner beiden Häkchen, oder nutze --back-up { $path } oder --skip-backup { $path }
 outside-not-measured = { $machine } hat die Größen der Ordner dieser Anwendung nicht gemeldet.
 outside-not-measured-remedy = Versuche es erneut, oder entscheide für jeden Ordner mit --back-up PFAD oder --skip-backup PFAD.
-outside-stays = { $path } behält seine jetzigen Dateien, wenn der Ordner nicht leer ist. Um auch ihn zurückzuholen: muster volume restore { $job } --only { $place }
+outside-if-data = { $path }, wenn es eine Datei oder ein Ordner auf einer Platte ist
+outside-stays = { $path } behält seine jetzigen Dateien, weil auch eine andere Anwendung den Pfad einbindet.
+outside-goes-back = Auch { $path } wird zurückgesetzt. Die jetzigen Dateien kommen nach { $path }.muster-restore.
+outside-goes-into-volume = Auch { $path } wird zurückgesetzt, aber als Kopie im Volume: Muster ersetzt keine Systempfade, einzelnen Dateien und verlinkten Ordner. Die jetzigen Dateien bleiben in { $path }. Weichen sie vom Backup ab, nutzt { $job } von da an die Kopie und sieht keine Änderungen in { $path } mehr.
+outside-not-in-backup = { $path } behält seine jetzigen Dateien, weil die frühere Version kein Backup davon hatte. Sie passen womöglich nicht zu dieser Version.
 data-path-added = { $app } legt Daten in { $path } ab, doch die Datei bindet dort nichts ein. Muster fügt dort für { $service } ein Volume hinzu und sichert es.
 
 ## Databases in a container's own layer

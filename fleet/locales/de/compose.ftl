@@ -79,7 +79,7 @@ compose-port-unknown = Die Compose-Datei veröffentlicht keinen Port { $port }.
 compose-file-empty = { $file } ist leer.
 compose-file-empty-remedy = Kopiere die Compose-Datei der Anwendung hinein, und speichere sie.
 compose-not-attached = Zu dieser Anwendung gehört keine Datei { $file }.
-compose-cannot-join = { $path } kann nicht ins Backup. Das geht nur mit eingebundenen absoluten Pfaden außerhalb der Systemordner.
+compose-cannot-join = { $path } kann nicht ins Backup. Das geht nur mit eingebundenen absoluten Pfaden von Dateien und Ordnern auf einer Platte.
 compose-cannot-join-remedy = Diese Datei hat: { $known }
 compose-joins-other-data = { $path } kann nicht ins Backup, denn eine Wiederherstellung würde dies ersetzen: { $owner }.
 
@@ -126,7 +126,6 @@ compose-lacks = { $kind ->
         [runtime] Docker auf { $machine } hat keine Runtime { $name }. Installiere sie, oder entferne `runtime` aus der Datei.
         [disk] { $machine } hat keine Datenplatte für { $name }. Richte eine ein, oder wähle eine andere Maschine oder einen anderen Pfad.
         [direct] { $name } auf { $machine } führt durch einen symbolischen Link. Binde stattdessen sein Ziel ein.
-        [folder] { $name } auf { $machine } ist kein Ordner und kann deshalb nicht ins Backup.
         [path] { $name } gibt es auf { $machine } nicht. Lege es an, oder nimm einen relativen Pfad wie ./data.
        *[other] { $name } gibt es auf { $machine } nicht; es beginnt als leerer Ordner.
     }

@@ -17,3 +17,6 @@ condition-volume-backup-future = Die letzte Sicherung hat ein Datum in der Zukun
 condition-volume-backup-future-remedy = { condition-backup-future-remedy }
 condition-backup-future = Die letzte Sicherung hat ein Datum in der Zukunft ({ $day }); ihr Alter ist unbekannt
 condition-backup-future-remedy = Prüfe die Uhr von Musters Computer und sichere dann: muster backup create
+condition-mount-not-backed-up = { $subject } schreibt Daten, die in keinem Backup sind: { $mounts }
+condition-mount-not-backed-up-remedy = Stelle die Anwendung erneut bereit; der Plan nennt den Grund. Mit --back-up EINBINDUNG wird eine Einbindung gesichert, mit --skip-backup EINBINDUNG verzichtest du darauf.
+condition-mount-not-backed-up-advice = Stelle die Anwendung unter Definition erneut bereit; der Plan nennt den Grund. Wähle für jede Einbindung, ob sie gesichert oder ausgenommen wird.

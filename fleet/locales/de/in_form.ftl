@@ -14,8 +14,10 @@ in-form-environment-commented = { $name } ist nur ein Kommentar mit einer Beispi
 in-form-name-respelled = Der Name einer Anwendung ist Teil ihrer Adresse und darf nur a–z, Ziffern und Bindestriche enthalten. Aus „{ $written }“ wird daher { $name }. Einen anderen wählst du im Feld Name.
 in-form-name-unspellable-remedy = Wähle einen im Feld Name, etwa { $name }.
 in-form-outside-not-saved = { $path } wird NICHT gesichert, denn { $why ->
-        [file] es ist eine einzelne Datei. Binde stattdessen ihren Ordner ein, oder lege sie neben die Compose-Datei.
-        [link] der Pfad führt durch einen symbolischen Link. Binde stattdessen den Ordner ein, zu dem er führt.
+        [exit] es ist ein symbolischer Link, der aus einer anderen Einbindung hinausführt. Binde stattdessen den Ordner ein, zu dem er führt.
+        [around] eine Einbindung darin ist ausgenommen. Um beide zu sichern, setze das Häkchen.
+        [volume] Docker hält dieses Volume außerhalb des Ordners der Anwendung. Deklariere es ohne `external`, Treiber und Optionen.
+        [name] der Name enthält ein $ oder ein Steuerzeichen. Benenne den Pfad um.
         [remote] der Ordner liegt auf einem anderen Computer. Um ihn von hier aus zu sichern, setze das Häkchen.
        *[reserved] der Ordner überschneidet sich mit einem anderen Volume oder mit Musters eigenen Dateien. Binde stattdessen einen eigenen Ordner ein.
     }

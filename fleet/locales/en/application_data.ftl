@@ -1,8 +1,10 @@
 ## What an application writes outside of its own folder
 
 outside-not-saved = { $path } is NOT backed up, because { $why ->
-        [file] it is a single file. Mount its folder instead, or put it beside the Compose file.
-        [link] it leads through a symbolic link. Mount the folder that it leads to instead.
+        [exit] it is a symbolic link out of another mount. Mount the folder that it leads to instead.
+        [around] a mount inside it is left out. To back up both, tick “Back up”, or pass --back-up { $path }
+        [volume] Docker keeps this volume outside of the application's folder. Declare it without `external`, a driver or options.
+        [name] its name has a $ or a control character. Rename it.
         [remote] it is on another computer. To back it up from here, tick “Back up”, or pass --back-up { $path }
        *[reserved] it overlaps with another volume or with Muster's own files. Mount a folder of its own instead.
     }
@@ -12,7 +14,11 @@ outside-too-large = { $path } has up to { $size }, and { $free ->
     }. Should it be backed up? Tick one of its two boxes, or pass --back-up { $path } or --skip-backup { $path }
 outside-not-measured = { $machine } has not reported the sizes of the application's folders.
 outside-not-measured-remedy = Try again, or choose for each folder with --back-up PATH or --skip-backup PATH.
-outside-stays = { $path } keeps its present files, unless it is empty. To bring it back too: muster volume restore { $job } --only { $place }
+outside-if-data = { $path }, if it is a file or folder on a disk
+outside-stays = { $path } keeps its present files, because another application mounts it too.
+outside-goes-back = { $path } goes back too. Its present files are set aside in { $path }.muster-restore.
+outside-goes-into-volume = { $path } goes back too, but as a copy in the volume: Muster replaces no system path, single file or linked folder. The present files stay in { $path }. If they differ from the backup, { $job } uses the copy from then on, and no longer sees changes in { $path }.
+outside-not-in-backup = { $path } keeps its present files, because the earlier version had no backup of it. They may not fit that version.
 data-path-added = { $app } keeps data in { $path }, which the file does not mount. Muster adds a volume there for { $service }, and backs it up.
 
 ## Databases in a container's own layer

@@ -79,7 +79,7 @@ compose-port-unknown = The Compose file publishes no port { $port }.
 compose-file-empty = { $file } is empty.
 compose-file-empty-remedy = Copy the application's Compose file into it, and save it.
 compose-not-attached = No file { $file } was deployed with this application.
-compose-cannot-join = { $path } cannot join the backup. Only mounted absolute paths outside the system's folders can.
+compose-cannot-join = { $path } cannot join the backup. Only mounted absolute paths of files and folders on a disk can.
 compose-cannot-join-remedy = This file has: { $known }
 compose-joins-other-data = { $path } cannot join the backup, because a restore would replace { $owner }.
 
@@ -126,7 +126,6 @@ compose-lacks = { $kind ->
         [runtime] Docker on { $machine } has no runtime { $name }. Install it, or remove `runtime` from the file.
         [disk] { $machine } has no data disk for { $name }. Set one up, or choose another machine or path.
         [direct] { $name } on { $machine } leads through a symbolic link. Mount the link's target instead.
-        [folder] { $name } on { $machine } is not a folder, so it cannot join the backup.
         [path] { $name } does not exist on { $machine }. Make it, or use a relative path such as ./data.
        *[other] { $name } does not exist on { $machine }, so it starts as an empty folder.
     }

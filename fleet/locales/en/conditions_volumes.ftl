@@ -17,3 +17,6 @@ condition-volume-backup-future = The last backup is dated in the future: { $volu
 condition-volume-backup-future-remedy = { condition-backup-future-remedy }
 condition-backup-future = The last backup is dated in the future ({ $day }), so its age is unknown
 condition-backup-future-remedy = Check the clock of Muster's computer, then run: muster backup create
+condition-mount-not-backed-up = { $subject } writes data that no backup has: { $mounts }
+condition-mount-not-backed-up-remedy = Deploy it again; the plan says why. Pass --back-up MOUNT to back a mount up, or --skip-backup MOUNT to do without.
+condition-mount-not-backed-up-advice = Under Definition, deploy it again; the plan says why. Tick for each mount whether it is backed up or left out.

@@ -14,8 +14,10 @@ in-form-environment-commented = { $name } is only a comment, with an example add
 in-form-name-respelled = An application's name is a part of its address, and can have only a–z, digits and hyphens. So “{ $written }” becomes { $name }. To choose another, use the field Name.
 in-form-name-unspellable-remedy = Choose one in the field Name, such as { $name }.
 in-form-outside-not-saved = { $path } is NOT backed up, because { $why ->
-        [file] it is a single file. Mount its folder instead, or put it beside the Compose file.
-        [link] it leads through a symbolic link. Mount the folder that it leads to instead.
+        [exit] it is a symbolic link out of another mount. Mount the folder that it leads to instead.
+        [around] a mount inside it is left out. To back up both, tick “Back up”.
+        [volume] Docker keeps this volume outside of the application's folder. Declare it without `external`, a driver or options.
+        [name] its name has a $ or a control character. Rename it.
         [remote] it is on another computer. To back it up from here, tick “Back up”.
        *[reserved] it overlaps with another volume or with Muster's own files. Mount a folder of its own instead.
     }

@@ -54,6 +54,7 @@ from tasks.backups.restore_volumes import source_of
 from tasks.backups.save_volumes import holder_of, save_volume
 from tasks.backups.volumes import shared
 from tasks.backups.volumes.folder import RemoteFolder
+from tasks.backups.volumes.joining import join_mounts
 from tasks.base.retry import Log
 from tasks.cluster.deployment import deploy
 
@@ -138,11 +139,13 @@ class Lifecycle:
 
     def update(self, newer: Mapping[str, str]) -> None:
         with self._locked():
+            self._join_mounts()
             self.deploy(self._record().present.file, newer)
 
     def publish(self, closed: Closed) -> None:
         """Open all but what stays `closed`."""
         with self._locked():
+            self._join_mounts()
             self.deploy(self._record().present.file.with_closed(closed))
 
     def go_back(self) -> None:
@@ -197,11 +200,17 @@ class Lifecycle:
         if volume := placing.volume_of(self._cluster(), self.name):
             pool_pauses.make_room(self.run, [self.name], volume.machine, self.log)
 
+    def _join_mounts(self) -> None:
+        """The version to go back to must know all paths that its backup has."""
+        if volume := placing.volume_of(cluster := self._cluster(), self.name):
+            join_mounts(cluster.settings, cluster.fleet, holder_of(volume, cluster.fleet), volume)
+
     def _prepare(self, application: Application) -> Machine:
         choose = partial(placing.choose, self._cluster(), application)
         placing.require_no_obstacles(place := run_step("check the machine", choose, retry=True))
         if not place.is_prepared:
             play_again("compose.yaml", [place.machine])
+        self._join_mounts()
         return place.machine
 
     def _as_it_runs(

@@ -79,6 +79,8 @@ class RemoteFolder:
     path: str
     only_adds: bool = field(default=False, kw_only=True)
     """`replace` leaves an existing path as it is, so jobs may keep running."""
+    unjoined: tuple[str, ...] = field(default=(), kw_only=True)
+    """The places that do not lead to their outside paths, so a restore fills the volume there."""
 
     @property
     def cache(self) -> str:
@@ -146,6 +148,10 @@ class RemoteFolder:
         """Whether a path in this folder is a folder, and not behind a link."""
         return self._ask("has-folder", path).split()[-1:] == ["yes"]
 
+    def drop_copy(self, place: str, path: str) -> bool:
+        """Empty a place if its outside path has the same files. Return whether it is empty now."""
+        return self._ask("drop-copy", place, path).split()[-1:] == ["same"]
+
     def replace(self, only: str = "", untouched: Collection[str] = ()) -> str:
         """Put the unpacked files in place; return the folder with the earlier ones, if any."""
         request: Message = {"action": "replace", "only": only, "only_adds": self.only_adds}
@@ -158,9 +164,23 @@ class RemoteFolder:
         write_known_hosts(self.settings, self.machine)
         is_root = login(self.settings, self.machine).user == "root"
         sudo = [] if is_root else ["sudo", "--non-interactive"]
-        remote = [*sudo, "sh", "-c", JOINED.read_text("utf-8"), "sh", self.path]
-        remote += ["sh", "-c", SCRIPT.read_text("utf-8"), "sh", action, self.path]
+        remote = [
+            *sudo,
+            *self.joining(action),
+            "sh",
+            "-c",
+            SCRIPT.read_text("utf-8"),
+            "sh",
+            action,
+            self.path,
+        ]
         return [*ssh_command(self.settings, self.machine), shlex.join([*remote, *arguments])]
+
+    def joining(self, action: str) -> list[str]:
+        """A command prefix that mounts the outside paths; single files only for reading."""
+        unjoined = self.unjoined if action in {"backup", "look"} else (*self.unjoined, "files")
+        variable = f"MUSTER_UNJOINED={' '.join(unjoined)}"
+        return ["env", variable, "sh", "-c", JOINED.read_text("utf-8"), "sh", self.path]
 
     def _ask(self, action: str, *arguments: str) -> str:
         with tempfile.TemporaryFile() as output:

@@ -57,9 +57,19 @@ prepare)
 join) # PLACE PATH: back a restored folder up also before its application has started
     [ -d "$4" ] || exit 0
     mkdir --parents -- "$folder/$3" "${MUSTER_JOINED%/*}"
-    grep --quiet --no-messages --line-regexp --fixed-strings -- "$3 $4" "$MUSTER_JOINED" ||
+    cut --delimiter=' ' --fields=1 -- "$MUSTER_JOINED" 2>/dev/null | grep --quiet --line-regexp --fixed-strings -- "$3" ||
         printf '%s %s\n' "$3" "$4" >>"$MUSTER_JOINED"
     sync -- "$MUSTER_JOINED"
+    ;;
+drop-copy) # PLACE PATH: empty a restored place whose path has the same files, so that it stays in use
+    top=$(echo "$3" | cut --delimiter=/ --fields=1,2)
+    is_folder "$top" && [ -n "$(ls -A -- "$folder/$top")" ] || { echo same; exit 0; }
+    diff --recursive --brief --no-dereference -- "$folder/$3" "$(realpath -- "$4")" >/dev/null 2>&1 || exit 0
+    prepare
+    mv --no-target-directory -- "$folder/$top" "$work/new" # in one step, since a part would count as all
+    mkdir -- "$folder/$top"
+    rm -rf -- "$work/new"
+    echo same
     ;;
 layout | look | space | restore)
     exec python3 -I -X utf8 -c "$3"

@@ -1,13 +1,14 @@
-"""Restore an application's volume without taking its shared folders from the others.
+"""Restore an application's volume together with the paths that it mounts outside of it.
 
-Such a folder never goes into the volume. It is either left alone, or replaced at its own path,
-with its earlier files set aside next to it.
+A folder that only it mounts is replaced at its path, with the earlier files set aside next to it.
+A system's path, a single file or a linked folder is never replaced: the backup's version goes into
+the volume, and the application mounts that. A shared folder never goes into the volume. It is
+either left alone, or replaced at its path.
 """
 
 import subprocess
-from collections.abc import Collection, Iterator, Mapping
-from contextlib import contextmanager
-from dataclasses import replace
+from collections.abc import Collection, Mapping
+from dataclasses import dataclass, replace
 from functools import partial
 
 from pydantic import BaseModel, ValidationError
@@ -15,7 +16,7 @@ from pydantic import BaseModel, ValidationError
 from clients.backup_search import release_in
 from clients.ssh.shell import Shell
 from fleet.applications import sharing
-from fleet.applications.compose.privileges import place_of
+from fleet.applications.compose.privileges import file_place_of, place_of
 from fleet.applications.sharing import Route, is_in
 from fleet.backups import folder_users, volume_status
 from fleet.backups.volume_backups import VolumeBackup
@@ -31,6 +32,22 @@ from tasks.backups.volumes.repository import PartlyRestored, VolumeRepository
 
 class _Release(BaseModel):
     joined: dict[str, str] = {}
+    joined_files: dict[str, str] = {}
+
+
+@dataclass(frozen=True)
+class _Places:
+    """Where a restore puts the `joined` paths of a backup, which are mapped to their places.
+
+    `outside` is as for `parts.split`. The `copied` paths go into the volume.
+    """
+
+    joined: Mapping[str, str]
+    outside: Mapping[str, str]
+    copied: Collection[str]
+
+    def seen_from(self, folder: RemoteFolder) -> RemoteFolder:
+        return replace(folder, unjoined=tuple(map(place_of, self.copied)))
 
 
 def require_room(volume: Volume, target: RemoteFolder, along: Collection[str]) -> None:
@@ -77,7 +94,8 @@ def check_space(
     only: str = "",
 ) -> None:
     """Raise BackupFailed if `restore` would lack the room, in place."""
-    repository.check_space(backup, folder, only, _outside(repository, backup, folder, route)[0])
+    places = _places(repository, backup, folder, route, only)
+    repository.check_space(backup, places.seen_from(folder), only, places.outside)
 
 
 def restore(
@@ -90,32 +108,46 @@ def restore(
     is_in_place: bool = True,
 ) -> str:
     """Like `repository.restore`. The applications that the route disturbs must be stopped."""
-    put = partial(repository.restore, backup, folder, only, is_in_place=is_in_place)
-    outside, joined = _outside(repository, backup, folder, route)
-    if only or not outside:
-        return put(outside)
-    with _then_joined(backup, folder, outside, [x for x in joined if place_of(x) in outside]):
-        return put(outside)
+    places = _places(repository, backup, folder, route, only)
+    put = partial(repository.restore, backup, places.seen_from(folder), only, places.outside)
+    settle = partial(_settle, backup, folder, places, is_whole=not only, is_in_place=is_in_place)
+    try:
+        kept = put(is_in_place=is_in_place)
+    except PartlyRestored:
+        settle()
+        raise
+    settle()
+    return kept
 
 
-def _outside(
-    repository: VolumeRepository, backup: VolumeBackup, folder: RemoteFolder, route: Route
-) -> tuple[dict[str, str], list[str]]:
-    """Where the shared folders go, as for `parts.split`; and the backup's joined paths."""
-    if not (route.written or route.brought or route.foreign or route.spared):
-        return {}, []
-    joined, layout = _joined_in(repository, backup), folder.layout()
+def _places(
+    repository: VolumeRepository,
+    backup: VolumeBackup,
+    folder: RemoteFolder,
+    route: Route,
+    only: str,
+) -> _Places:
+    joined = _joined_in(repository, backup)
+    if not (joined or route.written or route.brought or route.foreign or route.spared):
+        return _Places({}, {}, ())
+    mounted = folder.layout().inner
     outside = {place_of(path): _direct(folder, path) for path in route.written}
+    copied = list[str]()
     for path in {*joined, *route.spared, *(x.path for x in route.folders)} - {*route.written}:
         place = place_of(path)
-        is_used = any(overlap(path, each) for each in route.foreign) or (
-            path in route.spared and not _is_empty(folder, path)
-        )
-        # If its place has files of its own, a move has put the path into the volume.
-        stays = is_used and (place in layout.inner or _is_empty(folder, f"{folder.path}/{place}"))
+        is_named = bool(only) and is_in(only, [place])
+        is_used = any(overlap(path, each) for each in route.foreign)
+        is_left = is_used or (path in route.declined and not is_named)
+        # If its place has files of its own, an earlier move or restore has put the path there.
+        stays = is_left and (place in mounted or _is_empty(folder, f"{folder.path}/{place}"))
         if stays or is_in(path, route.brought):
             outside[place] = ""
-    return outside, joined
+        elif place in mounted and path in route.replaceable:
+            outside[place] = _direct(folder, path)
+        # A part of a folder cannot go into the volume: the application would see nothing else.
+        elif path in joined and is_in(joined[path], [only]):
+            copied.append(path)
+    return _Places(joined, outside, copied)
 
 
 def left_over(shell: Shell, name: str) -> list[str]:
@@ -128,13 +160,15 @@ def left_over(shell: Shell, name: str) -> list[str]:
     ]
 
 
-def _joined_in(repository: VolumeRepository, backup: VolumeBackup) -> list[str]:
-    """The version in a backup may have backed up other folders than the present one."""
+def _joined_in(repository: VolumeRepository, backup: VolumeBackup) -> dict[str, str]:
+    """The version in a backup may have backed up other paths than the present one."""
     try:
         release = _Release.model_validate_json(release_in(repository, backup))
     except ValidationError:
-        return []
-    return [path for path in release.joined if path.startswith("/") and path.isprintable()]
+        return {}
+    places = {path: place_of(path) for path in release.joined}
+    places |= {path: file_place_of(path) for path in release.joined_files}
+    return {path: at for path, at in places.items() if path.startswith("/") and path.isprintable()}
 
 
 def _direct(folder: RemoteFolder, path: str) -> str:
@@ -148,27 +182,34 @@ def _is_empty(folder: RemoteFolder, path: str) -> bool:
     return replace(folder, path=path).state() in {"missing", "empty"}
 
 
-@contextmanager
-def _then_joined(
-    backup: VolumeBackup, folder: RemoteFolder, places: Mapping[str, str], joined: Collection[str]
-) -> Iterator[None]:
-    """Once the files are in place, let the next backup take and expect the `joined` paths."""
-
-    def join() -> None:
-        for path in joined:
-            _join(folder, path)
-        layout = folder.layout()
-        ended = [f"{layout.root}/{x}" for x in {*places} - {*map(place_of, joined)}]
-        last = volume_status.read(folder.settings).get(backup.volume, volume_status.Latest())
-        mounts = sorted(x for x in {*last.mounts, *layout.mounts} if not is_in(x, ended))
-        volume_status.update(folder.settings, backup.volume, mounts=tuple(mounts))
-
-    try:
-        yield
-    except PartlyRestored:
-        join()
-        raise
-    join()
+def _settle(
+    backup: VolumeBackup,
+    folder: RemoteFolder,
+    places: _Places,
+    *,
+    is_whole: bool,
+    is_in_place: bool,
+) -> None:
+    """Once the files are in place, let the next backup take and expect the right paths."""
+    if not (places.outside or places.copied):
+        return
+    at_paths = [x for x in places.joined if place_of(x) in places.outside] if is_whole else []
+    for path in at_paths:
+        _join(folder, path)
+    drop = places.seen_from(folder).drop_copy
+    inside = [x for x in places.copied if not (is_in_place and drop(places.joined[x], x))]
+    ended = {*map(place_of, inside)}
+    if is_whole:
+        ended |= {*places.outside} - {*map(place_of, at_paths)}
+    layout = folder.layout()
+    last = volume_status.read(folder.settings).get(backup.volume, volume_status.Latest())
+    gone = [f"{layout.root}/{each}" for each in ended]
+    volume_status.update(
+        folder.settings,
+        backup.volume,
+        mounts=tuple(sorted(x for x in {*last.mounts, *layout.mounts} if not is_in(x, gone))),
+        in_volume=tuple(sorted({*inside, *(() if is_whole else last.in_volume)})),
+    )
 
 
 def _join(folder: RemoteFolder, path: str) -> None:

@@ -1,4 +1,4 @@
-"""A folder that has joined the backup by default is saved, and replaced only on request.
+"""A folder that has joined the backup by default goes back, unless another application mounts it.
 
 The parts and the fakes are those of test_shared_folder.py.
 """
@@ -32,9 +32,11 @@ def home(house, request):  # noqa: F811
 
 
 @pytest.mark.parametrize("home", ["its own"], indirect=True)
-def test_a_rollback_keeps_the_folders_new_files(home):
+def test_a_rollback_brings_the_folder_back_and_sets_its_files_aside(home):
     home.scanner.go_back()
-    assert ("old", BOTH) == ((home.top / "a/scanner/state").read_text(), home.sees("scanner"))
+    assert "old" == (home.top / "a/scanner/state").read_text()
+    assert ["old.jpg"] == home.sees("scanner") == [x.name for x in home.top.glob("a/photos/*")]
+    assert BOTH == sorted(each.name for each in home.top.glob("a/photos.muster-restore/*/*"))
 
 
 @pytest.mark.parametrize("home", ["shared"], indirect=True)

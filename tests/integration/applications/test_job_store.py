@@ -23,7 +23,11 @@ from tests.support.command_line import run_muster
 ADMIN = """\
 name: admin
 services:
-  tool: {image: tool, volumes: ["/var/lib/tool:/data"], labels: {muster.control_node: "true"}}
+  tool:
+    image: tool
+    volumes: ["/var/lib/tool:/data", "foreign:/films"]
+    labels: {muster.control_node: "true"}
+volumes: {foreign: {external: true}}
 """
 
 
@@ -82,7 +86,8 @@ def test_validate_shows_the_usual_summary_and_the_notes(settings: Settings) -> N
 def test_check_counts_every_file_and_gives_reasons(settings: Settings) -> None:
     said = muster(settings, "job", "search", "--check")
     assert "valid: 3 of 4 (75%) with an address: 2 of 4 (50%)" in said
-    assert all(each in said for each in ("/var/lib/tool", "no web port", "for Broken cannot"))
+    assert all(each in said for each in ("foreign", "no web port", "for Broken cannot"))
+    assert "/var/lib/tool" not in said
 
 
 def test_roots_rights_are_those_of_a_pasted_file(settings: Settings) -> None:

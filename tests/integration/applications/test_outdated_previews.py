@@ -343,6 +343,7 @@ def test_nomad_restarts_only_after_a_preview_has_said_so(house, set_volume, monk
 @pytest.mark.parametrize("bind", [{}, {"create_host_path": True}])
 def test_a_missing_timezone_file_comes_with_the_role(house, monkeypatch, bind):
     monkeypatch.setattr(Runner, "unmet", lambda _, needs: [x for x in needs if x.kind != "direct"])
+    monkeypatch.setattr("clients.ssh.shell.Shell.output", lambda *_, **__: "found missing 0 0 0")
     file = file_of("gitea")
     mount = {"type": "bind", "source": "/etc/timezone", "target": "/etc/timezone", "bind": bind}
     file.application.config["services"]["web"]["volumes"] = [mount | {"read_only": True}]

@@ -1,6 +1,7 @@
 """Files shaped like those of publishers, with the real Compose. The machines are invented."""
 
 import json
+import os
 import subprocess
 from collections import Counter
 from functools import partial
@@ -22,6 +23,7 @@ from fleet.applications.compose.portable import ComposeChoices
 from fleet.applications.compose.privileges import joined, machine_bound
 from fleet.applications.compose.release import release_of
 from fleet.applications.compose.source import Source, unfenced, uploaded
+from fleet.backups import unsaved_mounts
 from fleet.cluster import volumes
 from fleet.home.settings import load_settings
 from fleet.machines.cluster_label import LABEL
@@ -178,7 +180,7 @@ def test_a_path_in_the_backup_binds_to_no_machine():
 
 
 def test_the_folders_that_it_writes_are_backed_up_unless_they_are_left_out():
-    mounts = "[/mnt/a:/a, /mnt/b:/b, /mnt/c:/c, '/mnt/d:/d:ro', /run/x.sock:/x]"
+    mounts = "[/mnt/a:/a, /mnt/b:/b, /mnt/c:/c, '/mnt/d:/d:ro', /dev/null:/x, /sys:/s]"
     service = f"volumes: {mounts}, labels: {{muster.skip_backup: /b}}"
     assert ("/mnt/a", "/mnt/c") == joined(review(service)[0].config)
     made, plan = review(service, skip_backup=["/mnt/c"])
@@ -198,16 +200,44 @@ def test_a_folder_that_does_not_fit_is_asked_about(tmp_path):
         assert ((*saved, "/mnt/notes"), ()) == (joined(made.config), plan.obstacles)
 
 
-def test_what_cannot_join_the_backup_is_named_and_still_runs(tmp_path):
-    (tmp_path / "mnt").mkdir()
-    (tmp_path / "mnt/app.ini").touch()
+def test_a_mount_is_backed_up_for_what_it_is_wherever_it_lies(tmp_path):
+    (tmp_path / "app.ini").touch()
+    (tmp_path / "linked").symlink_to("elsewhere")
+    os.mkfifo(tmp_path / "pipe")
+    data = ("/home/anna/paperless", "/opt/vaultwarden", f"{tmp_path}/app.ini", f"{tmp_path}/linked")
+    others = (f"{tmp_path}/pipe", "/dev/shm", "/proc/meminfo", "/usr/lib/os-release")
+    mounts = ", ".join(f"{path}:/{n}" for n, path in enumerate((*data, *others)))
+    made, plan = review(f"volumes: [{mounts}]")
+    assert ({*data}, (), ()) == ({*joined(made.config)}, machine_bound(made.config), plan.obstacles)
+
+
+@pytest.mark.parametrize(
+    ("mounts", "skipped", "source", "reason"),
+    [
+        ("/mnt/all:/a", [], "/mnt/all", "it overlaps with another volume"),
+        ("/:/a, /mnt/notes:/b", [], "/", "it overlaps with another volume"),
+        ("/mnt/a:/a, /mnt/a/cache:/b", ["/b"], "/mnt/a", "a mount inside it is left out"),
+        ("elsewhere:/a", [], "elsewhere", "Docker keeps this volume outside"),
+    ],
+)
+def test_what_cannot_join_the_backup_runs_and_is_a_condition_until_it_is_left_out(
+    mounts, skipped, source, reason
+):
     (load_settings().home / "cluster").mkdir(parents=True)
     volumes.set_given(load_settings(), "pc", {"rows": volumes.Folder(path="/mnt/all/rows")})
-    made, plan = review("volumes: [/mnt/app.ini:/app.ini, /mnt/all:/all]", machine="pc")
-    assert ((), ()) == (joined(made.config), plan.obstacles)
-    said = " ".join(plan.warnings)
-    assert "/mnt/app.ini is NOT backed up, because it is a single file" in said
-    assert "/mnt/all is NOT backed up, because it overlaps with another volume" in said
+    rest = "volumes: {elsewhere: {driver: other}}"
+    planned = partial(review, f"volumes: [{mounts}]", rest=rest, machine="pc")
+
+    def conditions(made):
+        shared_folders.record(load_settings(), made, "pc")
+        return [each.values["mounts"] for each in unsaved_mounts.findings(load_settings())]
+
+    made, plan = planned(skip_backup=skipped)
+    answered, _ = planned(skip_backup=[*skipped, source])
+    assert not plan.obstacles
+    assert f"{source} is NOT backed up, because {reason}" in " ".join(plan.warnings)
+    assert [source] == conditions(made)
+    assert [] == conditions(answered)
 
 
 def test_a_shared_folder_gets_one_backup_by_default_and_refuses_none():
@@ -220,9 +250,9 @@ def test_a_shared_folder_gets_one_backup_by_default_and_refuses_none():
     assert any("backup of second" in each for each in second(back_up=["/mnt/a"])[1].changes)
 
 
-@pytest.mark.parametrize("path", ["/etc/app", "/mnt/unused", "/srv/rows/a"])
+@pytest.mark.parametrize("path", ["/dev/null", "/mnt/unused", "/srv/rows/a"])
 def test_a_restore_could_replace_nothing_foreign(path):
     (load_settings().home / "cluster").mkdir(parents=True)
     volumes.set_given(load_settings(), "pc", {"rows": volumes.Folder(path="/srv/rows")})
     with pytest.raises(InvalidRequest, match="cannot join the backup"):
-        review("volumes: [/etc/app:/a, /srv/rows/a:/b]", back_up=[path])
+        review("volumes: [/dev/null:/a, /srv/rows/a:/b]", back_up=[path])

@@ -27,7 +27,6 @@ from flows import place_volume
 from flows.steps.applications import deploy
 from standalone.base.errors import BackupFailed, InvalidRequest
 from tasks.backups import restore_volumes
-from tasks.backups.volumes.folder import JOINED
 from tasks.backups.volumes.repository import VolumeRepository
 from tests.support.backups import FolderWithoutSsh, create_cheap_repository, settings_below
 from tests.support.cluster import ready_machine
@@ -61,9 +60,9 @@ def on(files: Path, *command: str) -> list[str]:
 class Folder(FolderWithoutSsh):
     def command(self, action, *arguments):
         top = self.settings.home.parent
-        script = JOINED.read_text().replace(str(outside.TABLES), "/mnt/tables")
+        joining = [x.replace(str(outside.TABLES), "/mnt/tables") for x in self.joining(action)]
         inner = super().command(action, *arguments)
-        return on(top / self.machine.name, "sh", "-c", script, "sh", self.path, *inner)
+        return on(top / self.machine.name, *joining, *inner)
 
 
 @dataclass

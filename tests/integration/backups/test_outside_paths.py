@@ -15,7 +15,6 @@ from fleet.applications.compose.release import release_of
 from fleet.backups import status
 from fleet.backups.volume_backups import SuspectFolder
 from fleet.cluster.volumes import Volume
-from tasks.backups.volumes.folder import JOINED
 from tasks.backups.volumes.repository import VolumeRepository
 from tests.support.backups import FolderWithoutSsh, create_cheap_repository, settings_below
 from tests.support.cluster import ready_machine
@@ -27,8 +26,8 @@ REAL_TABLES = str(outside.TABLES)
 
 class Folder(FolderWithoutSsh):
     def command(self, action, *arguments):
-        script = JOINED.read_text().replace(REAL_TABLES, str(outside.TABLES))
-        return ["sh", "-c", script, "sh", self.path, *super().command(action, *arguments)]
+        joining = [x.replace(REAL_TABLES, str(outside.TABLES)) for x in self.joining(action)]
+        return [*joining, *super().command(action, *arguments)]
 
 
 def start(folder):

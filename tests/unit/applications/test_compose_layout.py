@@ -275,7 +275,9 @@ def test_an_outside_path_that_has_become_a_link_is_refused(app, tmp_path):
         ("db:/d", "volumes/db", "db2:/d", ["db"]),
         (":/d", "volumes/app-*", "db:/d", ["app:/d"]),
         (":/d", "volumes/app-*", ":/d", []),
-        ("/etc/passwd:/d", "", "db:/e", []),
+        ("/dev/null:/d", "", "db:/e", []),
+        ("/proc:/d", "", "db:/e", []),
+        ("/usr/lib/os-release:/d", "", "db:/e", []),
     ],
 )
 def test_data_that_would_no_longer_be_mounted(app, before, filled, after, expected):

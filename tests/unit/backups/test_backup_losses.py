@@ -4,6 +4,7 @@ from datetime import UTC, datetime
 
 import pytest
 
+from fleet.applications.compose.backup_choices import with_found
 from fleet.backups import losses, volume_status
 from fleet.backups.status import Status
 from fleet.backups.volume_status import Latest
@@ -57,7 +58,8 @@ def test_a_pc_that_waits_for_its_approval_is_left_out(settings):
 
 
 def test_what_is_in_no_backup_is_lost_too(settings):
-    record(settings, application("gallery", "/mnt/photos", "/etc/localtime", "./config"), "pc")
+    gallery = application("gallery", "/mnt/photos", "/etc/localtime", "./config")
+    record(settings, with_found(gallery, {"/etc/localtime": "none"}), "pc")
     record(settings, application("frame", "/mnt/photos/"), "pc")
     record(settings, application("player", "/srv/films/new"), "pc")
     record(settings, application("loader", "/srv/films", back_up=["/srv/films"]), "pc")

@@ -111,8 +111,8 @@ def _send(**message: Any) -> None:
 def main(action: str, name: str = "") -> None:
     os.umask(0o022)
     offered = (resolve, pull, discard, describe, pins, compare, write, certify, remove, add_volume)
-    for_closed = (entrance, task.address, task.protect)
-    requests: Any = {each.__name__: each for each in (*offered, *for_closed, databases)}
+    for_closed, for_backups = (entrance, task.address, task.protect), (databases, layout.join)
+    requests: Any = {each.__name__: each for each in (*offered, *for_closed, *for_backups)}
     try:
         if name:
             {"run": task.run, "clean": task.clean}[action](name)

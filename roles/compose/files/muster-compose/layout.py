@@ -7,8 +7,8 @@ import base64
 import hashlib
 import json
 import os
-import re
 import stat
+import subprocess
 import time
 from collections.abc import Callable, Iterator
 from contextlib import suppress
@@ -26,7 +26,6 @@ User = tuple[int, int]
 
 # More than Muster ever sends.
 _COMPARED_BYTES = 1 << 20
-_SYSTEM = re.compile(r"/((dev|etc|lib|proc|run|sys|usr|var/run)(/.*)?)?")
 _UNKNOWN = Content("unknown")
 
 
@@ -60,7 +59,7 @@ class Layout:
         if path.startswith(FOREIGN):
             return True
         top = self._folder / path
-        if _SYSTEM.fullmatch(path):
+        if os.path.isabs(path) and not _may_hold_data(top):
             return False
         for file in top.rglob("*") if top.is_dir() else [top]:
             sent = self._written.get(os.path.relpath(file, self._folder))
@@ -188,6 +187,22 @@ class Layout:
                 )
 
 
+def join(folder: str, places: dict[str, dict[str, str]]) -> None:
+    """Add outside paths to the backup of an application that may be running.
+
+    The release keeps its time, which is the revision of its job.
+    """
+    file = (top := Path(folder).resolve()) / "release.json"
+    if "compose" not in (release := load(file)):
+        return
+    outside.add_places(release, places)
+    if release != load(file):
+        text = json.dumps(release, indent=1, sort_keys=True)
+        store(file, text.encode(), changed_ns=file.stat().st_mtime_ns)
+    outside.redirect(top, release)
+    outside.write_table(top, release, store)
+
+
 def load(path: Path) -> dict[str, Any]:
     """A JSON object; empty if its file is missing or damaged."""
     with suppress(FileNotFoundError, ValueError, TypeError):
@@ -195,7 +210,9 @@ def load(path: Path) -> dict[str, Any]:
     return {}
 
 
-def store(path: Path, content: bytes, mode: int = 0o600, owner: User = (-1, -1)) -> None:
+def store(
+    path: Path, content: bytes, mode: int = 0o600, owner: User = (-1, -1), changed_ns: int = 0
+) -> None:
     """Replace a file in one step and durably, unless it has this content."""
     if path.is_symlink() or not path.is_file() or path.read_bytes() != content:
         path.parent.mkdir(parents=True, exist_ok=True)
@@ -205,6 +222,8 @@ def store(path: Path, content: bytes, mode: int = 0o600, owner: User = (-1, -1))
             file.write(content)
             file.flush()
             _set_access(new, mode, owner)
+            if changed_ns:
+                os.utime(new, ns=(changed_ns, changed_ns))
             os.fsync(file)
         new.replace(path)
         os.fsync(parent := os.open(path.parent, os.O_RDONLY))
@@ -215,6 +234,19 @@ def _set_access(path: Path, mode: int, owner: User) -> None:
     with suppress(PermissionError):  # some file systems have no owners
         os.chown(path, *owner)
     path.chmod(mode)
+
+
+def _may_hold_data(path: Path) -> bool:
+    """False for sockets, devices, the kernel's file systems, and files that a package installed."""
+    if not (path.is_dir() or path.is_file()):
+        return False
+    kind = subprocess.check_output(["stat", "--file-system", "--format=%T", "--", path], text=True)
+    if kind.strip() in {"tmpfs", "efivarfs"} or not os.statvfs(path).f_blocks:
+        return False
+    search = ["dpkg-query", "--search", "--", path.resolve()]
+    return path.is_dir() or bool(
+        subprocess.run(search, capture_output=True, check=False).returncode
+    )
 
 
 def _is_unused(path: Path) -> bool:

@@ -1,8 +1,9 @@
 """An application's folders outside its own: those on the data disk, and those in its backup.
 
-A release's `joined` maps each path in the backup to its place in the volume. That place stays
-empty, and tasks/backups/volumes/joined.sh mounts the path there for a backup or a restore. A
-restore on another machine fills the place itself, and the containers then mount that.
+A release's `joined` maps each folder in the backup to its place in the volume, and `joined_files`
+each single file. That place stays empty, and tasks/backups/volumes/joined.sh mounts the path there
+for a backup or a restore. A restore on another machine, or of a path that it must not replace,
+fills the place itself, and the containers then mount that.
 """
 
 import os
@@ -20,10 +21,11 @@ TABLES = Path("/var/lib/muster-compose/joined")
 
 def redirect(folder: Path, release: Any) -> None:
     """Make the release mount the data that has arrived in the volume, instead of its paths."""
-    for path, place in list(release.get("joined", {}).items()):
-        if not any((folder / place).glob("*")):
+    for path, place in _places(release).items():
+        is_file = path in release.get("joined_files", ())
+        if not ((folder / place).is_file() if is_file else any((folder / place).glob("*"))):
             continue
-        del release["joined"][path]
+        del release["joined_files" if is_file else "joined"][path]
         for kind in ("outside", "shared"):
             release[kind] = [each for each in release.get(kind, ()) if not is_inside(each, path)]
         for holder, key in _sources(release["compose"]):
@@ -39,19 +41,51 @@ def prepare(
     store: Callable[[Path, bytes], None],
 ) -> None:
     """Make the missing folders, and write the table for joined.sh. Raises Failed."""
-    table, joined = Path(f"{TABLES}{folder}.paths"), release.get("joined", {})
-    lines = {path: f"{place} {path}\n" for path, place in joined.items()}
-    for path, line in lines.items():
-        if not os.path.isdir(path) and table.exists() and line in table.read_text("utf-8"):
+    for path, place in _places(release).items():
+        if not os.path.exists(path) and place in _listed(folder):
             raise Failed(f"{path} is missing; connect its disk, or restore the volume")
-        (folder / joined[path]).mkdir(parents=True, exist_ok=True)
-    for path in sorted({*joined, *release.get("shared", ())}):
+    for path in sorted({*release.get("joined", ()), *release.get("shared", ())}):
         writers = (x.service for x in uses(release["compose"]) if x.path == path and x.is_writable)
         _make(path, max(map(user_of, writers), default=(0, 0)))
+    write_table(folder, release, store)
+
+
+def write_table(folder: Path, release: Any, store: Callable[[Path, bytes], None]) -> None:
+    """Like Docker, it follows links, except in the `outside` paths, which must have none."""
+    lines = list[str]()
+    for path, place in _places(release).items():
+        folder.joinpath(*place.split("/")[:2]).mkdir(parents=True, exist_ok=True)
+        real = path if path in release.get("outside", ()) else os.path.realpath(path)
+        if os.path.exists(path) or place in _listed(folder):
+            lines.append(f"{place} {real if real.isprintable() else path}\n")
     if lines:
-        store(table, "".join(lines.values()).encode())
+        store(_table(folder), "".join(sorted(lines)).encode())
     else:
-        table.unlink(missing_ok=True)
+        _table(folder).unlink(missing_ok=True)
+
+
+def add_places(release: Any, places: dict[str, dict[str, str]]) -> None:
+    """Add the paths that the release mounts to its backup. `places` has a release's keys."""
+    mounted = {each.path for each in uses(release["compose"])}
+    for key, wanted in places.items():
+        for path in wanted.keys() & mounted:
+            for other in places:
+                release.get(other, {}).pop(path, None)
+            release.setdefault(key, {})[path] = wanted[path]
+
+
+def _places(release: Any) -> dict[str, str]:
+    return release.get("joined", {}) | release.get("joined_files", {})
+
+
+def _listed(folder: Path) -> list[str]:
+    """The places of the paths that this machine has had."""
+    lines = table.read_text("utf-8").splitlines() if (table := _table(folder)).exists() else ()
+    return [each.partition(" ")[0] for each in lines]
+
+
+def _table(folder: Path) -> Path:
+    return Path(f"{TABLES}{folder}.paths")
 
 
 def _make(path: str, owner: tuple[int, int]) -> None:

@@ -34,8 +34,8 @@ _DATABASES = {
 def report(settings: Settings, done: Restored, *, as_json: bool) -> None:
     is_node = bool(control_node.addresses())
     restored = [*_state(settings, done), *(_services if is_node else _site)(settings, done)]
-    to_do = [*(_on_control_node if is_node else _under_up)(settings, done), *_to_do(settings, done)]
-    to_do += _superseded(done)
+    to_do = [*(_on_control_node if is_node else _under_up)(settings, done), *_superseded(done)]
+    to_do += _to_do(settings, done)
     backup = done.plan.backup
     if as_json:
         print_json(

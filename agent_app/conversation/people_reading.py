@@ -90,10 +90,9 @@ async def _reminding(sentence: Sentence, found: Addressed) -> Candidate | None:
     )
     if reading is None or all(call.tool != "set_reminder" for call in reading.calls):
         return None
-    # A question for the time would be answered for only one of them.
-    if found.people[1:] and not all(call.arguments.get("when") for call in reading.calls):
-        return _unclear(found)
-    return _calling(found, reading.calls, reading.question)
+    # One call for all of them, so that a question about the time is asked once.
+    together = replace(found, people=[", ".join(found.people)])
+    return _calling(together, reading.calls, reading.question)
 
 
 def _calling(found: Addressed, calls: Sequence[Match], question: str = "") -> Candidate:

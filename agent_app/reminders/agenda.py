@@ -21,7 +21,7 @@ def period_in(words: str, now: datetime) -> Period | None:
     if period := read_period(words or "today", now):
         return period
     start = likely_moment(words, now)
-    return start and Period(start, start + timedelta(hours=1))
+    return Period(start, start + timedelta(hours=1)) if start else None
 
 
 def occurrences(known: Sequence[Reminder], period: Period, now: datetime) -> list[Occurrence]:

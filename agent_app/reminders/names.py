@@ -13,6 +13,8 @@ from itertools import combinations
 from agent_app.intents.normalize import phrase
 from agent_app.reminders.reminder import SOON, Reminder
 from fleet.base.messages import fold, word_list
+from fleet.base.times.clocks import Hours
+from fleet.base.times.doubts import ANSWER, Doubts
 from fleet.base.times.periods import fits, read_period
 from fleet.base.times.placing import likely_moment
 from fleet.base.times.reading import read
@@ -77,6 +79,19 @@ def meant(which: str, known: Sequence[Reminder], now: datetime) -> list[Meant]:
     if exact := [each for each in pool if _telling([each.text]) == name]:
         return [*map(Meant, exact)]
     return _by_time(which, known, now) or _by_name(name, pool)
+
+
+def surely_meant(which: str, known: Sequence[Reminder], now: datetime) -> list[Meant]:
+    """Like `meant`, for a change. After midnight, raises TimeMissing until "tomorrow" is clear."""
+    which, *answers = (each.strip() for each in which.split(ANSWER.strip()))
+    times = (read(words) for words, _ in _times_among(_without_nouns(which)))
+    if said := next((each for each in times if each and each.ahead), None):
+        settled = Doubts(now, Hours.AS_WRITTEN, lambda _: True).settle(said, answers)
+        if settled.ahead is None:  # the answer names a third day
+            return []
+        if settled.ahead != said.ahead:
+            now = now.replace(hour=0, minute=0, second=0, microsecond=0) - timedelta(seconds=1)
+    return meant(which, known, now)
 
 
 def mentioning(words: str, known: Sequence[Reminder]) -> list[Reminder]:

@@ -25,7 +25,7 @@ from agent_app.reminders.reminder import Kind, Reminder, called, is_untrusted, p
 from agent_app.reminders.request import Request, split, timer_name
 from agent_app.tools.people import recipient
 from fleet.base.messages import localized, word_list
-from fleet.base.times.doubts import TimeMissing
+from fleet.base.times.doubts import ANSWER, TimeMissing
 from fleet.base.times.finding import time_words
 from fleet.base.times.periods import read_period
 from fleet.base.times.reading import read
@@ -114,7 +114,7 @@ class ReminderTools(ToolSet):
             )
         except TimeMissing as error:
             raise _Asking(_worded(error, caller), asks="when") from None
-        result = self._stored("reminder-changed", [changed], caller)
+        result = _stored("reminder-changed", [changed], self._answers(caller))
         for at in {*changed.moved_to} - {*old.reminder.moved_to}:
             local = placed(at, answers.now).astimezone(answers.now.tzinfo)
             result.data["reminder"]["moved"] = f"{local:%F at %H:%M}"
@@ -128,14 +128,14 @@ class ReminderTools(ToolSet):
         """Pause a timer."""
         timers = await self._timers(given.get("which", ""), caller, are_paused=False)
         changed = await self._reminders.apply({each.id: changes.paused for each in timers})
-        return self._stored("timer-paused", changed, caller)
+        return _stored("timer-paused", changed, self._answers(caller))
 
     @tool(takes({"which": _WHICH}))
     async def resume_timer(self, given: Arguments, caller: Caller) -> ToolResult:
         """Let a paused timer run on."""
         timers = await self._timers(given.get("which", ""), caller, are_paused=True)
         changed = await self._reminders.apply({each.id: changes.resumed for each in timers})
-        return self._stored("timer-resumed", changed, caller)
+        return _stored("timer-resumed", changed, self._answers(caller))
 
     @tool(takes({"which": _WHICH, "day": _WHEN}))
     async def skip_reminder(self, given: Arguments, caller: Caller) -> ToolResult:
@@ -171,7 +171,8 @@ class ReminderTools(ToolSet):
         when, text, unused = request
         asks, text_key = ("duration", "name") if kind == "timer" else ("when", "text")
         waiting = {asks: when, text_key: text, "confirmed": [text], **more}
-        fields = self._place(more.pop("person", ""), caller) | more
+        people = more.pop("person", "").split(",")
+        places = [self._place(name.strip(), caller) | more for name in people]
         if unused:
             may_agree = bool((said := read(when)) and said.is_complete)
             question = self._answers(caller).about_unused(request, may_agree=may_agree)
@@ -179,18 +180,19 @@ class ReminderTools(ToolSet):
         start = _when_said(caller, self._reminders.now())
         book = replace(self._reminders, now=lambda: start)
         try:
-            if not when and (person := fields.get("recipient")):
+            if not when and not places[1:] and (person := places[0].get("recipient")):
                 name = called(person, caller.language, "for")
                 raise localized(TimeMissing, "reminder-when-for", for_whom=name)
             if not when:
                 raise localized(TimeMissing, f"{kind}-when")
-            added = await book.add(kind, when, text, language=caller.language, **fields)
+            added = [
+                await book.add(kind, when, text, language=caller.language, **e) for e in places
+            ]
         except InvalidRequest as error:
             if kind == "timer" or not isinstance(error, TimeMissing):
                 waiting[asks] = ""
             raise _Asking(_worded(error, caller), arguments=waiting, asks=asks) from None
-        text = Answers(start, caller.language).about(f"{kind}-set", added)
-        return ToolResult(ok=True, text=text, data={"reminder": added.model_dump(mode="json")})
+        return _stored(f"{kind}-set", added, Answers(start, caller.language))
 
     def _place(self, name: str, caller: Caller) -> dict[str, str]:
         """A new reminder's owner and conversation: the caller's, unless it is for someone else."""
@@ -218,11 +220,11 @@ class ReminderTools(ToolSet):
     async def _meant(self, which: str, caller: Caller) -> list[Meant]:
         """The reminders that `which` may mean.
 
-        If none, raises InvalidRequest with the existing ones.
+        If none, raises InvalidRequest with the existing ones; if its day is in doubt, TimeMissing.
         """
         _require_untainted(caller)
         own = await self._own(caller)
-        if found := names.meant(which, own, self._reminders.now()):
+        if found := names.surely_meant(which, own, self._reminders.now()):
             return found
         raise InvalidRequest(self._answers(caller).none_of(own))
 
@@ -248,11 +250,6 @@ class ReminderTools(ToolSet):
         choices = [each.reminder for each in found]
         raise _Asking(self._answers(caller).which_of(choices), asks="which", choices=choices)
 
-    def _stored(self, key: str, stored: Sequence[Reminder], caller: Caller) -> ToolResult:
-        text = "\n".join(self._answers(caller).about(key, each) for each in stored)
-        data = {} if stored[1:] else {"reminder": stored[0].model_dump(mode="json")}
-        return ToolResult(ok=True, text=text, data=data)
-
     def _answers(self, caller: Caller) -> Answers:
         return Answers(self._reminders.now(), caller.language)
 
@@ -268,11 +265,25 @@ async def _answered(
     except ToolRefused:
         raise
     except _Asking as asking:
-        question = Question.model_validate({"tool": name, "arguments": given} | asking.fields)
-        data = {"reminder": {"pending": question.model_dump(mode="json")}}
-        return ToolResult(ok=False, text=asking.text, data=data)
+        return _asking(name, given, asking)
+    except TimeMissing as error:  # it is unclear which day's ring is meant
+        waiting = {key: value for key, value in given.items() if key != "day"}
+        waiting["which"] = f"{given.get('which', '')} {given.get('day', '')}{ANSWER}"
+        return _asking(name, waiting, _Asking(_worded(error, caller), asks="which"))
     except InvalidRequest as error:
         return ToolResult(ok=False, text=_worded(error, caller))
+
+
+def _asking(tool: str, given: Arguments, asking: _Asking) -> ToolResult:
+    question = Question.model_validate({"tool": tool, "arguments": given} | asking.fields)
+    data = {"reminder": {"pending": question.model_dump(mode="json")}}
+    return ToolResult(ok=False, text=asking.text, data=data)
+
+
+def _stored(key: str, stored: Sequence[Reminder], answers: Answers) -> ToolResult:
+    text = "\n".join(answers.about(key, each) for each in stored)
+    data = {} if stored[1:] else {"reminder": stored[0].model_dump(mode="json")}
+    return ToolResult(ok=True, text=text, data=data)
 
 
 def _when_said(caller: Caller, now: datetime) -> datetime:

@@ -25,7 +25,7 @@ from standalone.base.errors import InvalidRequest, MusterError
 ANSWER = " → "
 """Stands before each answer in a time's text: "tomorrow at 7 → in the evening". "#1" picks the
 first of the readings that the question named."""
-_HALVES = {("am",): "morning", ("pm",): "afternoon"}
+_HALVES = {"am": "morning", "pm": "afternoon"}
 _MOST_READINGS = 64
 
 
@@ -44,7 +44,7 @@ class Reading(NamedTuple):
 
 def read_answer(text: str) -> Said | None:
     """The parts of an answer. Unlike a time, it may be a lone "pm", or several times of day."""
-    if half := _HALVES.get(tuple(Tokens(text, "en").kinds)):
+    if half := _HALVES.get(Tokens(text, "en").line.strip()):
         return Said(periods=(half,))
     if said := read(text):
         return said
@@ -162,14 +162,15 @@ def _at_times(said: Said, answer: Said, *, is_written: bool = False) -> Said:
     asked = _open_clocks(said)
     offered = {minutes for each in asked for minutes in _readings_of(each) if is_written}
     clocks = tuple(Clock(e.minutes, e.is_exact or e.minutes in offered) for e in answer.clocks)
-    times = {"clocks": clocks or asked or said.clocks, "periods": answer.periods}
+    clocks = clocks or asked or said.clocks
     if said.window and _is_open(*said.window):
-        first, last = (Said(clocks=(each,), periods=answer.periods) for each in times["clocks"])
+        first, last = (Said(clocks=(each,), periods=answer.periods) for each in clocks)
         return replace(said, window=(first, last))
-    for name, part in (("start", said.start), ("until", said.until)):
-        if asked and part and part.clocks is asked:
-            return replace(said, **{name: replace(part, **times)})
-    return replace(said, **times)
+    if asked and said.start and said.start.clocks is asked:
+        return replace(said, start=replace(said.start, clocks=clocks, periods=answer.periods))
+    if asked and said.until and said.until.clocks is asked:
+        return replace(said, until=replace(said.until, clocks=clocks, periods=answer.periods))
+    return replace(said, clocks=clocks, periods=answer.periods)
 
 
 def _on_day(said: Said, answer: Said, days: Sequence[Reading], today: date) -> Said:

@@ -133,6 +133,15 @@ def test_only_the_owner_can_say_that_a_time_belongs_to_the_text(owner: Owner) ->
     assert (text, "Tue 05.01. 09:00") == (owner.stored()[0].text, owner.rings())
 
 
+@pytest.mark.parametrize(("answer", "left"), [("today", "Tue Wed"), ("Tuesday", "Mon Wed")])
+def test_after_midnight_it_asks_which_ring_tomorrows_is(owner: Owner, answer, left) -> None:
+    owner.now = owner.now.replace(hour=0, minute=20)
+    owner.calls("set_reminder", when="every day at 7", is_alarm=True)
+    assert "after midnight" in owner.calls("skip_reminder", which="the alarm", day="tomorrow")
+    owner.answers(answer)
+    assert left.split() == [ring[:3] for ring in owner.rings(2).split(", ")]
+
+
 def test_an_alarm_means_the_morning_also_after_a_question(owner: Owner) -> None:
     owner.calls("set_reminder", when="tomorrow", is_alarm=True)
     owner.answers("at 5")

@@ -83,7 +83,8 @@ def test_a_room_reaches_a_person_and_a_viewer_does_not(home: Home, phone: Webhoo
     home.keys["tv"] = Keyring(home.services.settings).create("tv", KeyRole.VIEWER, by="test").key
     home.say("tv", "tell Anna to buy a new one")
     assert 1 == len(reminders(home, "anna"))
-    assert 3 == home.say("ben", "erinnere alle morgen früh um 8 ans Packen", "de").count("Gestellt")
+    assert "08:00 morgens oder" in home.say("ben", "erinnere alle am 3. März um 8 ans Packen", "de")
+    assert 3 == home.say("ben", "morgens", "de").count("Gestellt")
 
 
 def test_a_text_is_stored_as_said_and_masked_only_for_the_phone(home: Home, phone: Webhook) -> None:

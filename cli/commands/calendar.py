@@ -8,6 +8,7 @@ import typer
 from cli.options import AsJson
 from runtime.opening import settings
 from runtime.terminal.render import print_json, print_result, print_table
+from standalone.base.errors import NameTaken
 
 if TYPE_CHECKING:
     from clients.calendars.copies import Calendars, CalendarState
@@ -16,6 +17,7 @@ app = typer.Typer(help="The calendars that the assistant reads. It never changes
 
 Name = Annotated[str, typer.Argument(help="The calendar's name, such as Family.")]
 _SHARED = "Let rooms and household keys read it, not only operators."
+_REPLACE = "Replace a calendar of that name without asking."
 
 
 @app.command("add")
@@ -23,9 +25,10 @@ def add(
     name: Name,
     user: Annotated[str, typer.Option(help="The user name, if the server needs one.")] = "",
     shared: Annotated[bool, typer.Option("--shared", help=_SHARED)] = False,
+    replace: Annotated[bool, typer.Option("--replace", help=_REPLACE)] = False,
     as_json: AsJson = False,
 ) -> None:
-    """Connect a calendar by its ICS, webcal or CalDAV address, or replace one of that name.
+    """Connect a calendar by its ICS, webcal or CalDAV address.
 
     The address is a secret, so Muster asks for it, and with --user for the password too. A script
     writes them to standard input, one per line.
@@ -35,9 +38,11 @@ def add(
     from cli.auditing import audited
 
     calendars = _calendars()
+    replace = replace or _is_replaced(calendars, name)
     address, password = _secret("Address"), _secret("Password") if user else ""
     with audited(calendars.settings, "add_calendar", "Connect a calendar"):
-        added = asyncio.run(calendars.add(name, address, user, password, shared=shared))
+        adding = calendars.add(name, address, user, password, shared=shared, replace=replace)
+        added = asyncio.run(adding)
     text = f"Connected {added.name}. Events: {added.events}. {_readers(added)}"
     print_result(added, "\n".join([text, *_problems(added)]), as_json)
 
@@ -98,6 +103,17 @@ def _calendars() -> Calendars:
     from clients.calendars.copies import Calendars
 
     return Calendars(settings())
+
+
+def _is_replaced(calendars: Calendars, name: str) -> bool:
+    """Whether the name is taken, and the owner agrees to replace its calendar."""
+    try:
+        calendars.require_free(name)
+    except NameTaken as taken:
+        if not sys.stdin.isatty():
+            raise NameTaken(taken.detail, remedy="Choose another name, or add --replace.") from None
+        return typer.confirm(f"{taken.detail} Replace it?", abort=True, err=True)
+    return False
 
 
 def _secret(label: str) -> str:

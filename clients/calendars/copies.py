@@ -19,7 +19,7 @@ from fleet.base.processes.children import Stop, run_child
 from fleet.home.connections import Connection, read_connections, remove_connection, store_connection
 from fleet.home.settings import Settings
 from standalone.base.atomic_files import atomic_write
-from standalone.base.errors import InvalidRequest, MusterError, StorageFailed
+from standalone.base.errors import InvalidRequest, MusterError, NameTaken, StorageFailed
 from standalone.base.product import PRODUCT
 
 log = logging.getLogger(__name__)
@@ -77,10 +77,22 @@ class Calendars:
         return [self._state(each, language) for each in self.connections()]
 
     async def add(
-        self, name: str, address: str, user: str = "", password: str = "", *, shared: bool = False
+        self,
+        name: str,
+        address: str,
+        user: str = "",
+        password: str = "",
+        *,
+        shared: bool = False,
+        replace: bool = False,
     ) -> CalendarState:
-        """Read a calendar, and connect it if that works. It replaces one of the same name."""
+        """Read a calendar, and connect it if that works.
+
+        Raises NameTaken if a calendar has that name, unless this one is to `replace` it.
+        """
         new = connection_of(name, address, user, password, shared=shared)
+        if not replace:
+            self.require_free(new.name)
         if sum(not each.is_called(KIND, new.name) for each in self.connections()) >= MOST_CALENDARS:
             raise localized(InvalidRequest, "calendar-too-many", most=MOST_CALENDARS)
         found = await self._read(new, Copy())
@@ -90,6 +102,12 @@ class Calendars:
         await asyncio.to_thread(store_connection, self.settings, new)
         await asyncio.to_thread(self._keep, new, found, Copy())
         return await asyncio.to_thread(self._state, new, "en")
+
+    def require_free(self, name: str) -> None:
+        """Raises NameTaken if a calendar has this name."""
+        for each in self.connections():
+            if each.is_called(KIND, name):
+                raise localized(NameTaken, "calendar-name-taken", name=each.name)
 
     def share(self, name: str, *, shared: bool) -> CalendarState:
         changed = self._named(name).model_copy(update={"shared": shared})

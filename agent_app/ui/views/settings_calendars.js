@@ -5,23 +5,43 @@ import { mutate, useResource } from "../api/resource.js";
 import { Button, button, field } from "../components/controls.js";
 import { Age, card, empty, Item, loaded } from "../components/layout.js";
 import { dialog } from "../components/overlays.js";
-import { div, h } from "../lib/dom.js";
+import { control, div, h, useState } from "../lib/dom.js";
 import { dotted } from "../lib/format.js";
 import { language, t } from "../lib/texts.js";
 
-const add = () =>
+/** The field for the name, and a question if that name is taken. @param {{taken: string[]}} props */
+function Name({ taken }) {
+  const [typed, setTyped] = useState("");
+  const name = taken.find(each => each.toLowerCase() === typed.trim().toLowerCase());
+  /** @param {Event} event */
+  const onInput = event => setTyped(control(event).value);
+  return [
+    field(t("name"), "name", { maxLength: 60, placeholder: t("calendars.name-example"), onInput }),
+    name &&
+      h(
+        "label",
+        { class: "check" },
+        h("input", { type: "checkbox", name: "replace", required: true }),
+        t("calendars.replace", { name }),
+      ),
+  ];
+}
+
+/** @param {Api["CalendarState"][]} known */
+const add = known =>
   dialog.set({
     title: t("calendars.add"),
     submit: t("calendars.connect"),
     body: [
-      field(t("name"), "name", { maxLength: 60, placeholder: t("calendars.name-example") }),
+      h(Name, { taken: known.map(({ name }) => name) }),
       field(t("calendars.url"), "url", { inputMode: "url" }),
       h("small", null, t("calendars.url-help")),
       field(t("calendars.user"), "user", { required: false }),
       field(t("calendars.password"), "password", { type: "password", autocomplete: "new-password", required: false }),
       h("label", { class: "check" }, h("input", { type: "checkbox", name: "shared" }), t("calendars.share-field")),
     ],
-    onSubmit: fields => mutate("POST", "api/calendars", { ...fields, shared: "shared" in fields }),
+    onSubmit: fields =>
+      mutate("POST", "api/calendars", { ...fields, shared: "shared" in fields, replace: "replace" in fields }),
   });
 
 /** @param {Api["CalendarState"]} calendar */
@@ -54,6 +74,6 @@ export function Calendars() {
         : empty("calendar", t("calendars.none"), h("p", null, t("calendars.help"))),
     ),
     Boolean(calendars.data?.length) && button(t("calendars.refresh"), () => mutate("POST", "api/calendars/refresh")),
-    button(t("calendars.add"), add, "primary"),
+    button(t("calendars.add"), () => add(calendars.data ?? []), "primary"),
   );
 }

@@ -31,6 +31,7 @@ class CalendarForm(StrictBody):
     """`url` is an ICS, webcal or CalDAV address. Rooms and household keys read it if `shared`.
 
     If a CalDAV account has several calendars, `name` must be that of one of them.
+    A name that is taken needs `replace`.
     """
 
     name: str = Field(max_length=200)
@@ -38,6 +39,7 @@ class CalendarForm(StrictBody):
     user: str = Field(default="", max_length=320)
     password: str = Field(default="", max_length=1_000, repr=False)
     shared: bool = False
+    replace: bool = False
 
 
 class Sharing(StrictBody):
@@ -97,10 +99,10 @@ def listing(services: Use, language: Language = "en") -> list[CalendarState]:
 async def add(
     form: CalendarForm, services: Use, requester: Requester, request: Request
 ) -> CalendarState:
-    """Read a calendar and, if that works, connect it. Replaces one of the same name."""
+    """Read a calendar and, if that works, connect it."""
     with audited(request, requester, "add_calendar", translations("calendar-audit-add")):
         added = await Calendars(services.settings).add(
-            form.name, form.url, form.user, form.password, shared=form.shared
+            form.name, form.url, form.user, form.password, shared=form.shared, replace=form.replace
         )
     await asyncio.to_thread(services.gate.redact.refresh)
     return added

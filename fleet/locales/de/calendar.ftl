@@ -64,6 +64,8 @@ calendar-words-adding = trag, trage, erstelle, erstell, leg, lege, füge, füg, 
 calendar-words-changing = lösche, lösch, streiche, streich, verschiebe, verschieb, absagen, sag … ab, sage … ab
 
 calendar-bad-name = Gib dem Kalender einen Namen mit höchstens { $most } Zeichen, etwa „Familie“.
+calendar-name-taken = Ein Kalender heißt schon „{ $name }“.
+calendar-name-taken-remedy = Wähle einen anderen Namen, oder bestätige, dass der neue Kalender ihn ersetzt.
 calendar-too-many = Muster liest höchstens { $most } Kalender. Entferne zuerst einen.
 calendar-unknown = Kein Kalender heißt „{ $name }“.
 calendar-fault-address = Das ist keine Kalenderadresse. Sie beginnt mit https://, http:// oder webcal://.

@@ -9,6 +9,7 @@ page-calendars_title = Kalender
 page-calendars_none = Kein Kalender ist verbunden
 page-calendars_help = Muster liest deine Kalender, um „Was steht morgen an?“ zu beantworten. Es ändert sie nie.
 page-calendars_add = Kalender hinzufügen
+page-calendars_replace = „{ $name }“ ist schon verbunden. Durch diesen Kalender ersetzen
 page-calendars_connect = Verbinden
 page-calendars_name-example = Familie
 page-calendars_url = Adresse (iCal, webcal oder CalDAV)

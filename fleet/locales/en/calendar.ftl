@@ -66,6 +66,8 @@ calendar-words-adding = add, pencil in, put, schedule, book, create, enter, set 
 calendar-words-changing = cancel, delete, remove, move, reschedule, postpone, call off
 
 calendar-bad-name = Give the calendar a name of at most { $most } characters, such as “Family”.
+calendar-name-taken = A calendar is already called “{ $name }”.
+calendar-name-taken-remedy = Choose another name, or confirm that the new calendar replaces it.
 calendar-too-many = Muster reads at most { $most } calendars. Remove one first.
 calendar-unknown = No calendar is called “{ $name }”.
 calendar-fault-address = That is not a calendar's address. It begins with https://, http:// or webcal://.

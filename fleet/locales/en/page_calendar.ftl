@@ -9,6 +9,7 @@ page-calendars_title = Calendars
 page-calendars_none = No calendar is connected
 page-calendars_help = Muster reads your calendars to answer “What's on tomorrow?”. It never changes them.
 page-calendars_add = Add calendar
+page-calendars_replace = “{ $name }” is connected already. Replace it with this calendar
 page-calendars_connect = Connect
 page-calendars_name-example = Family
 page-calendars_url = Address (iCal, webcal or CalDAV)

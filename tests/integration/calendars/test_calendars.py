@@ -274,6 +274,10 @@ def test_the_shell_adds_shares_and_removes_a_feed(feed, settings: Settings, monk
         "Bins: Cannot read these events: Odd",
     ]
     assert path.stem not in AgentRedactor(settings)(f"It is {url}")
+    [first] = calendars.connections()
+    muster("add", "BINS", typed=f"{url}?other", code=1)
+    assert [first] == [*calendars.connections()]
+    assert muster("add", "Bins", "--replace", typed=url).startswith("Connected Bins.")
     assert json.loads(muster("share", "bins", "--json"))["shared"]
     muster("refresh")  # of an unchanged calendar, which keeps its events
     path.write_text("<html>Sign in</html>")

@@ -39,6 +39,12 @@ def test_a_calendar_is_added_shared_and_removed(page: Page, site: Site, tmp_path
         expect(row).to_contain_text("Only for operators")
         press(row, "Share")
         expect(row).to_contain_text("Shared with the household")
+        press(main, "Add calendar")
+        dialog.get_by_role("textbox", name="Name", exact=True).fill("family")
+        expect(dialog.get_by_label("“Family” is connected already")).to_have_attribute(
+            "required", ""
+        )
+        press(dialog, "Cancel")
     press(main, "Read now")
     expect(row).to_contain_text("server is unreachable")
     take_screenshot(page, "views/calendars")

@@ -46,11 +46,7 @@ export const chooseTimeZone = () =>
       zoneList(),
     ],
     async onSubmit({ zone }) {
-      /** @type {Get<"/api/settings">} */
-      const settings = await api("GET", "api/settings");
-      // Muster may have taken it from the browser already, but not yet the PCs.
-      const isStored = settings.some(({ name, value }) => name === "time_zone" && value === zone);
-      if (!isStored) await saveOne({ name: "time_zone", value: zone });
+      await saveOne({ name: "time_zone", value: zone });
       /** @type {Get<"/api/fleet">} */
       const fleet = await api("GET", "api/fleet");
       const names = fleet

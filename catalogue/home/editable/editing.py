@@ -1,5 +1,6 @@
 """Validate, preview and store changes of settings. The API and the command line both use this."""
 
+import re
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from typing import Any
@@ -24,6 +25,8 @@ TOOL, REPOSITORY_TOOL = "change_settings", "flow_setup_backup"
 REPOSITORY = "backup_repository"
 _LOCK_SECONDS = 10.0
 _MAX_TARGETS = 20
+# Three digits after a comma may be thousands.
+_DECIMAL_COMMA = re.compile(r"\d+,\d\d?")
 
 
 def propose(settings: Settings, edits: Sequence[Edit]) -> Proposal:
@@ -38,6 +41,8 @@ def propose(settings: Settings, edits: Sequence[Edit]) -> Proposal:
     if problems:
         return Proposal(problems=problems)
     secret = [each for each in checked if EDITABLE[each.name].is_secret]
+    if not (secret or _differences(settings, _new_values(settings, checked))):
+        return Proposal()
     plain = {each.name: each.value for each in checked if each not in secret}
     with _writing(settings):
         change = Change(changes=plain, draft=drafts.hold(settings, secret) if secret else None)
@@ -155,6 +160,8 @@ def _new_values(settings: Settings, edits: Sequence[Edit]) -> dict[str, Any]:
             text = addresses.checked_repository(settings, text)
         elif kind == "zone":
             text = choices.zone_named(text) or text
+        elif kind == "number" and _DECIMAL_COMMA.fullmatch(text):
+            text = text.replace(",", ".")
         try:
             default = Settings.model_fields[name].default
             new[name] = validated({name: text})[name] if text else default

@@ -64,7 +64,10 @@ class Change(Frozen):
 
 
 class Proposal(Frozen):
-    """The `problems` of some edits by setting, or else the tool call that makes them."""
+    """The `problems` of some edits by setting, or else the tool call that makes them.
+
+    Edits that change nothing have neither.
+    """
 
     problems: dict[str, Words] = Field(default_factory=dict)
     tool: str = ""

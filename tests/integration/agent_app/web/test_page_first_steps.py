@@ -72,6 +72,9 @@ def test_the_browsers_time_zone_is_offered(open_page: Callable[..., Page], site:
         names = sent["machine"].split(",")
         assert ("attic-1" in names, "classroom-3" in names) == (True, False)  # that one is offline
         owner.expect_done(open_page(), "Set the time zone")
+        # Muster has this zone now, and its city still reaches the PCs.
+        dialog.get_by_label("Time zone").fill("kolkata")
+        assert "kolkata" == sent_by(page, "set_timezone", "Continue", dialog)["zone"]
     finally:
         edit_now(site.settings, Edit(name="time_zone", value=""))
 

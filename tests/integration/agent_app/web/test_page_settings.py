@@ -100,8 +100,8 @@ def test_the_time_zone_and_the_backup_time_reach_prefect(page: Page, site: Site)
     press(page, "Save")
     watts = page.locator(".setting").filter(has_text="Power per machine")
     expect(watts.get_by_role("alert")).to_have_text("Enter a number above 0.")
-    page.get_by_label("Power per machine").fill("25")
-    save(page, "this computer's → Asia/Tokyo", "40 W → 25 W")
+    page.get_by_label("Power per machine").fill("25,5")
+    save(page, "this computer's → Asia/Tokyo", "40 W → 25.5 W")
     expect(page.get_by_label("Time zone")).to_have_value("Asia/Tokyo")
     assert "JST" in post(site.settings, "tools/current_time")["text"]
 

@@ -2,10 +2,12 @@
 
 import hashlib
 import os
+import re
 import time
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
+from http import HTTPStatus
 from threading import Thread
 from typing import TYPE_CHECKING
 
@@ -30,6 +32,9 @@ _MAX_BYTES = 4_000
 _MARKUP_BYTES = 20
 # After Apprise's 4 s, a slow service that has accepted a message would get it again.
 _READ_SECONDS = 20.0
+# How Apprise's plugins for web services log a failure. ntfy adds two digits to the status.
+_STATUS = re.compile(r"error=([1-5]\d\d)")
+_NO_CONNECTION = "A Connection error occurred"
 
 
 @dataclass
@@ -59,7 +64,7 @@ class Target:
 
     def send(self, message: Message) -> bool:
         """Whether the service accepted the message. Never raises."""
-        is_sent = _send(self.plugin, message)
+        is_sent = _complaint(self.plugin, message) is None
         # A plugin keeps its login, which may have ended. Otherwise it is worth keeping: it paces
         # its messages, and servers limit logins.
         if self.url and not is_sent:
@@ -104,12 +109,11 @@ def send_test(settings: Settings, only: int | None = None) -> list[Delivery]:
     message = Message(title=title, body=body)
     urls = {n: url for n, url in enumerate(_urls(settings), 1) if only in {None, n}}
     own = {number: list(_targets_of(url, number)) for number, url in urls.items()}
-    delivered = set[int]()
+    complaints = {number: [_NO_CONNECTION] for number in own}
 
     def send(number: int) -> None:
-        sent = [target.send(message) for target in own[number]]
-        if all(sent):
-            delivered.add(number)
+        found = [_complaint(target.plugin, message) for target in own[number]]
+        complaints[number] = [each for each in found if each is not None]
 
     threads = [Thread(target=send, args=[number], daemon=True) for number in own]
     deadline = time.monotonic() + TEST_SECONDS
@@ -117,10 +121,21 @@ def send_test(settings: Settings, only: int | None = None) -> list[Delivery]:
         thread.start()
     for thread in threads:
         thread.join(max(deadline - time.monotonic(), 0))
-    return [
-        Delivery(number=number, service=first.service, delivered=number in delivered)
-        for number, (first, *_) in own.items()
-    ]
+    return [_result(first, complaints[number]) for number, (first, *_) in own.items()]
+
+
+def _result(target: Target, complaints: Sequence[str]) -> Delivery:
+    """What Apprise's complaints mean. They may quote the URL, so only a status is passed on."""
+    result = Delivery(number=target.number, service=target.service, delivered=not complaints)
+    if not complaints:
+        return result
+    if found := _STATUS.search(complaints[0]):
+        status = int(found[1])
+        is_login = status in {HTTPStatus.UNAUTHORIZED, HTTPStatus.FORBIDDEN}
+        failure = "credentials" if is_login else "refused"
+    else:
+        status, failure = None, "unanswered" if _NO_CONNECTION in complaints[0] else "unknown"
+    return result.model_copy(update={"failure": failure, "status": status})
 
 
 def _targets_of(url: str, number: int) -> Iterator[Target]:
@@ -160,15 +175,17 @@ def _by_recipient(url: str) -> list[NotifyBase | None]:
     return parts if parts and all(part and len(part) == 1 for part in parts) else [whole]
 
 
-def _send(plugin: NotifyBase | None, message: Message) -> bool:
+def _complaint(plugin: NotifyBase | None, message: Message) -> str | None:
+    """Send the message. Returns None if the service accepted it, or else what Apprise logged."""
     from apprise import Apprise  # noqa: PLC0415 - see `plugin_of`
 
     kind = "warning" if message.is_warning else "info"
     with suppress(Exception):  # its text may quote the URL
         if plugin is not None:
             client = Apprise([plugin])
-            return bool(client.notify(message.body, message.title, kind, body_format="text"))
-    return False
+            with client.notify(message.body, message.title, kind, body_format="text") as result:
+                return None if result else "\n".join(each.message for each in result.logs())
+    return ""
 
 
 def _service(plugin: NotifyBase | None) -> str:

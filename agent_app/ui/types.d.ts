@@ -28,7 +28,14 @@ type VNode = import("preact").JSX.Element;
 type Maybe<T> = T | null | undefined;
 type Tone = "" | "good" | "warn" | "bad" | "info";
 type ViewProps = { path: string[]; query: Record<string, string> };
-type Problem = { type?: string; status?: number; detail?: string; remedy?: string };
+type Problem = {
+  type?: string;
+  status?: number;
+  detail?: string;
+  remedy?: string;
+  texts?: Record<string, string>;
+  errors?: { where: string }[];
+};
 /** The last known data, when it was read, and why it could not be read again. `more` loads the next page.
  * With `isGone`, the server has answered that it does not exist. */
 type Loaded<T> = { data?: T; at?: number; error?: string; isGone?: boolean; more?: () => void };

@@ -158,6 +158,7 @@ _SCHEMA: dict[str, Any] = {
     "properties": {
         **{name: {"type": "string"} for name in ("type", "title", "detail", "remedy", "instance")},
         "request_id": {"type": "string"},
+        "texts": {"type": "object", "additionalProperties": {"type": "string"}},
         "status": {"type": "integer"},
         "errors": {"type": "array", "items": {"type": "object"}},
     },

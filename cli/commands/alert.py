@@ -111,8 +111,11 @@ def send_test(as_json: AsJson = False) -> None:
     if as_json:
         print_json(results)
     elif results:
-        rows = [(r.number, r.service, "sent" if r.delivered else "failed") for r in results]
-        print_table(("URL", "service", "result"), rows)
+        rows = [
+            (r.number, r.service, "sent" if r.delivered else "failed", r.failure, r.status)
+            for r in results
+        ]
+        print_table(("URL", "service", "result", "cause", "HTTP status"), rows)
     if not results:
         raise SetupFailed(
             "No notification URL is set.",

@@ -1,8 +1,25 @@
 // Requests to the agent. Addresses are relative, because a proxy may serve the page under a path.
 
-import { has, t } from "../lib/texts.js";
+import { inEnglish, plainly, withDetails } from "../lib/format.js";
+import { has, local, t } from "../lib/texts.js";
 
 const READ_TIMEOUT_MS = 60_000;
+
+/** What a problem means, for when its own words are not for the page's reader. @param {Problem} problem */
+function gist({ status = 500, errors }) {
+  if (status === 404 || errors?.[0].where.startsWith("path.")) return t("error.missing");
+  if (status === 422) return t("error.invalid");
+  if (status === 500) return t("error.unknown");
+  return t(status > 500 ? "error.part-away" : "error.refused");
+}
+
+/** @param {Problem} problem */
+function worded(problem) {
+  const translated = local(problem.texts);
+  const text = (translated ?? [problem.detail, problem.remedy].filter(Boolean).join(" ")).replaceAll("`", "");
+  if (translated) return plainly(text, gist(problem));
+  return problem.errors ? withDetails(gist(problem), text) : inEnglish(text, gist(problem));
+}
 
 /** A problem document as an error. The status is 0 if the agent was unreachable. */
 export class ApiError extends Error {
@@ -10,8 +27,7 @@ export class ApiError extends Error {
   constructor(status, problem) {
     const kind = problem?.type?.split("/").pop();
     const key = `error.${kind}`;
-    const detail = [problem?.detail, problem?.remedy].filter(Boolean).join(" ").replaceAll("`", "");
-    super(has(key) ? t(key) : detail || t(status ? "error.unknown" : "error.away"));
+    super(has(key) ? t(key) : problem?.detail ? worded(problem) : t(status ? "error.unknown" : "error.away"));
     this.status = status;
     this.kind = kind;
   }

@@ -3,14 +3,14 @@
 import { useConditions, useOperations } from "../api/queries.js";
 import { isOperator } from "../api/session.js";
 import { h } from "../lib/dom.js";
-import { dotted, moment, visible } from "../lib/format.js";
+import { dotted, moment, splitDetails, visible } from "../lib/format.js";
 import { href } from "../lib/router.js";
 import { has, label, t } from "../lib/texts.js";
 import { act, action, choice } from "./actions.js";
 import { button, field, link } from "./controls.js";
 import { Age, card, errorNote, folded, Item } from "./layout.js";
 import { dialog } from "./overlays.js";
-import { entryButtons, entryTitle } from "./runs.js";
+import { causeOf, entryButtons, entryTitle } from "./runs.js";
 import { RestoreButtons } from "./volume_backups.js";
 
 /** @typedef {Api["ShownCondition"]} Condition */
@@ -79,9 +79,9 @@ function askToMute({ id, machine, summary }) {
 function ConditionItem({ condition }) {
   const { id, machine, text, summary, since, evidence, remedies, entry, muted_until: until } = condition;
   const operations = useOperations().data;
-  const advice = entry ? summary.replace(`${entry.step}: `, "") : remedies.advice;
+  const [advice] = entry ? splitDetails(causeOf({ cause: summary.replace(`${entry.step}: `, "") })) : [remedies.advice];
   const canMute = !entry && !["cut_off", "stepped_down", "term_damaged", "trial_copy"].includes(condition.kind);
-  const raw = [summary !== text && text, evidence].filter(Boolean).join("\n");
+  const raw = [(summary !== text || (entry && !summary.endsWith(advice))) && text, evidence].filter(Boolean).join("\n");
   return h(
     Item,
     {

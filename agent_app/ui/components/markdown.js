@@ -25,7 +25,7 @@ const INLINE = new RegExp(
   ]
     .map(part => part.source)
     .join("|"),
-  "gu",
+  "gsu",
 );
 const MANUAL_URL = /#\/manual\/([\w-]+)(?:\?section=([\w-]*))?$/;
 const FORM_URL = /#\/(deploy(?=\?(?:name|store)=)|backups(?=\?restore=))\?(\S*)$/;

@@ -6,6 +6,7 @@ import { visible } from "../lib/format.js";
 import { t } from "../lib/texts.js";
 import { link } from "./controls.js";
 import { badge, errorNote, loaded } from "./layout.js";
+import { causeOf } from "./runs.js";
 
 /** @typedef {{stdout?: string, stderr?: string, exit_code?: Maybe<number>, cut?: boolean}} Output */
 
@@ -41,7 +42,9 @@ function RunOutcome({ id }) {
     /** @type {Output | undefined} */
     const result = (typeof data === "string" ? JSON.parse(data) : data)?.[0];
     const open = link(["runs", id], t("open"));
-    return result?.exit_code == null ? [errorNote(cause), div("row", badge(state), open)] : streams(result, open);
+    return result?.exit_code == null
+      ? [errorNote(causeOf({ cause })), div("row", badge(state), open)]
+      : streams(result, open);
   });
 }
 

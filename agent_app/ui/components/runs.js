@@ -1,7 +1,7 @@
 import { useOperations, useRuns } from "../api/queries.js";
 import { isOperator, session } from "../api/session.js";
 import { div, h } from "../lib/dom.js";
-import { dotted, moment, splitDetails } from "../lib/format.js";
+import { dotted, inEnglish, moment, splitDetails } from "../lib/format.js";
 import { label, local, t } from "../lib/texts.js";
 import { action } from "./actions.js";
 import { bar } from "./charts.js";
@@ -28,6 +28,9 @@ export function requester(stored) {
   return via ? t(`via.${via}`, { name }) : name;
 }
 
+/** Why a run failed, in words for the page. @param {{cause?: Maybe<string>}} run */
+export const causeOf = ({ cause }) => (cause ? inEnglish(cause, t("error.run")) : "");
+
 /** @param {RunRow} run */
 export const runTitle = run =>
   dotted(run.ends_drain ? t("undrain") : local(run.titles), run.job, machineNames(run.machines) || run.machine);
@@ -52,7 +55,7 @@ export function Runs({ machine }) {
               cell: run =>
                 twoLines(
                   link(["runs", run.id], runTitle(run)),
-                  run.cause ? splitDetails(run.cause)[0] : dotted(local(run.requests), requester(run.requested_by)),
+                  run.cause ? splitDetails(causeOf(run))[0] : dotted(local(run.requests), requester(run.requested_by)),
                 ),
             },
             {
@@ -105,7 +108,7 @@ function TodoItem(entry) {
       name: open ? "failure" : "check",
       tone: open ? "bad" : "",
       title: [entryTitle(entry, useOperations().data), at && h("small", null, ` · ${moment(at)}`)],
-      detail: explained(cause || title),
+      detail: explained(causeOf({ cause }) || title),
     },
     entryButtons(entry),
   );

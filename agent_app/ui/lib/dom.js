@@ -16,6 +16,15 @@ export const span = (classes, ...children) => h("span", { class: classes || unde
 export const submitted = handle => (/** @type {Event} */ event) => {
   event.preventDefault();
   const form = /** @type {HTMLFormElement} */ (event.currentTarget);
+  // The browser takes spaces for a value.
+  const blank = [...form.querySelectorAll("input, textarea")]
+    .map(each => /** @type {HTMLInputElement} */ (each))
+    .find(({ required, value }) => required && value && !value.trim());
+  if (blank) {
+    blank.value = "";
+    blank.reportValidity();
+    return;
+  }
   handle(Object.fromEntries([...new FormData(form)].map(([name, value]) => [name, String(value).trim()])), form);
 };
 

@@ -12,6 +12,28 @@ export const splitDetails = text => [
   [...new Set([...text.matchAll(DETAILS)].map(found => found[1]))].join("\n"),
 ];
 
+/** @param {string} cause @param {string} output which the page folds away */
+export const withDetails = (cause, output) =>
+  [cause, ...output.split("\n").map(line => line && `[Details: ${line.replace(/[[\]]/g, "")}]`)].join(" ").trim();
+
+// Muster's command, a request to its API, or the name of an exception.
+const FOR_A_TERMINAL = /(?:^|[\s/])muster [a-z]|\b(?:GET|POST) \/|\/openapi\.json|\b[A-Z]\w+(?:Error|Exception)\b/;
+
+/** An error with its sentences for a terminal folded away. `gist` stands in if no other is left.
+ * @param {string} text @param {string} gist */
+export function plainly(text, gist) {
+  const [cause, output] = splitDetails(text);
+  const sentences = cause.split(/(?<=[.!?])(?= )/);
+  const folded = sentences.filter(each => FOR_A_TERMINAL.test(each));
+  const kept = sentences.filter(each => !folded.includes(each));
+  return folded.length ? withDetails(kept.join("").trim() || gist, `${folded.join("").trim()}\n${output}`) : text;
+}
+
+/** An error that exists only in English. In another language, all of it is folded away below `gist`.
+ * @param {string} text @param {string} gist */
+export const inEnglish = (text, gist) =>
+  language.value === "en" ? plainly(text, gist) : withDetails(gist, splitDetails(text).join("\n"));
+
 /** Caches a formatter per language, because creating one is slow.
  * @template T
  * @param {(locale: string) => T} create */

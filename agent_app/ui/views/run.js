@@ -6,7 +6,7 @@ import { action } from "../components/actions.js";
 import { badge, card, errorNote, explained, heading, loaded, twoLines, updated } from "../components/layout.js";
 import { LogViewer } from "../components/log_viewer.js";
 import { markdown } from "../components/markdown.js";
-import { prefectLink, requester, runTitle } from "../components/runs.js";
+import { causeOf, prefectLink, requester, runTitle } from "../components/runs.js";
 import { table } from "../components/table.js";
 import { div, h } from "../lib/dom.js";
 import { dotted, moment, splitDetails, visible } from "../lib/format.js";
@@ -63,6 +63,14 @@ export function Run({ path: [id] }) {
         .toSorted((a, b) => a.updated.localeCompare(b.updated))
         .map(each => [each.key ?? each.updated, each]),
     );
+    const lines = run.log.map((line, index) => ({
+      id: index,
+      at: line.timestamp,
+      level: levelName(line.level),
+      text: line.message,
+    }));
+    const log = h(LogViewer, { lines }, updated(resource));
+    const hasFailed = Boolean(run.cause);
     return [
       heading(
         [runTitle(run), badge(run.state)],
@@ -79,24 +87,13 @@ export function Run({ path: [id] }) {
         isActive && action("cancel_run", { run: id }),
       ),
       // A machine's result has its own Details.
-      errorNote(run.cause && run.results.length ? splitDetails(run.cause)[0] : run.cause),
+      errorNote(run.results.length ? splitDetails(causeOf(run))[0] : causeOf(run)),
       isActive && h("progress", { max: 100, value: run.progress, "aria-label": t("progress") }),
       [...new Set(run.results.map(each => each.step))].map(step =>
         results(run.results.filter(each => each.step === step)),
       ),
       [...artifacts.values()].map(report),
-      h(
-        LogViewer,
-        {
-          lines: run.log.map((line, index) => ({
-            id: index,
-            at: line.timestamp,
-            level: levelName(line.level),
-            text: line.message,
-          })),
-        },
-        updated(resource),
-      ),
+      hasFailed ? h("details", null, h("summary", { class: "card padded strong" }, t("log")), log) : log,
       folded(t("parameters"), json(run.parameters)),
     ];
   });

@@ -26,19 +26,19 @@ function addTarget() {
 
 /** @param {{entry: Api["Entry"], isLocked: boolean}} props */
 function Target({ entry: { number, name, service }, isLocked }) {
-  const [result, setResult] = useState("");
+  const [result, setResult] = useState(/** @type {Api["Delivery"] | null} */ (null));
   async function test() {
-    setResult("");
+    setResult(null);
     /** @type {Api["Delivery"][]} */
     const [sent] = await api("POST", path`api/notifications/test?number=${number}`);
-    setResult(sent?.delivered ? "delivered" : "failed");
+    setResult(sent);
   }
-  const hasFailed = result === "failed";
-  const detail = [service && h("div", null, name), hasFailed && t("settings.test-failed")];
+  const failure = result?.failure && t(`settings.test-${result.failure}`, { status: result.status });
+  const detail = [service && h("div", null, name), failure];
   return h(
     Item,
-    { name: "send", tone: hasFailed ? "bad" : "info", title: service || name, detail },
-    result && badge(result),
+    { name: "send", tone: failure ? "bad" : "info", title: service || name, detail },
+    result && badge(failure ? "failed" : "delivered"),
     button(t("send-test"), test),
     !isLocked && button(t("settings.remove"), () => saveOne({ name: NAME, action: "remove", value: String(number) })),
   );

@@ -43,7 +43,7 @@ def plugin_of(url: str) -> NotifyBase | None:
     """Apprise's sender for a URL; None if the URL is invalid."""
     from apprise import Apprise, AppriseAsset  # noqa: PLC0415 - large, and rarely needed
 
-    logging.getLogger("apprise").disabled = True  # it logs parts of URLs
+    logging.getLogger("apprise").propagate = False  # it logs parts of URLs
     with suppress(Exception):  # its text may quote the URL
         # With a timeout, a thread would send on after the failure, and a retry would send twice.
         return Apprise.instantiate(url, AppriseAsset(service_timeout=0))

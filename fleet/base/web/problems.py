@@ -78,19 +78,24 @@ class Problem(BaseModel):
     instance: str
     request_id: str
     remedy: str | None = None
+    texts: dict[str, str] | None = None
     machine_state: str | None = None
     errors: list[FieldProblem] | None = None
 
 
 @dataclass(frozen=True)
 class Answer:
-    """The request-independent content of a problem response."""
+    """The request-independent content of a problem response.
+
+    `texts` has the detail and the remedy in each language, if the error was written for people.
+    """
 
     status: int
     slug: str
     title: str
     detail: str
     remedy: str = ""
+    texts: Mapping[str, str] | None = None
     machine_state: str | None = None
     fields: Sequence[FieldProblem] = ()
     headers: Mapping[str, str] | None = None
@@ -163,6 +168,7 @@ class Problems:
             title=named.title,
             detail=error.detail,
             remedy=error.remedy,
+            texts=_texts_of(error),
             machine_state="ready" if isinstance(error, TokenSpent) else None,
             headers=headers,
         )
@@ -206,6 +212,8 @@ def document(
     }
     if answer.remedy:
         told["remedy"] = _printable(redact(answer.remedy))
+    if answer.texts:
+        told["texts"] = {code: _printable(redact(text)) for code, text in answer.texts.items()}
     if answer.machine_state is not None:
         told["machine_state"] = answer.machine_state
     if answer.fields:
@@ -222,6 +230,13 @@ def respond(answer: Answer, scope: Scope) -> Response:
     redact = getattr(state, "redact", _redact)
     body = json.dumps(document(answer, scope.get(REQUEST_ID, ""), redact))
     return Response(body, answer.status, dict(answer.headers or {}), media_type=MEDIA_TYPE)
+
+
+def _texts_of(error: MusterError) -> dict[str, str] | None:
+    """The error in each language; None if it has no translations, or was reworded since."""
+    if (error.detail, error.remedy) not in error.translations.values():
+        return None
+    return {code: " ".join(parts).rstrip() for code, parts in error.translations.items()}
 
 
 def _log_unexpected(error: BaseException, scope: Scope) -> None:

@@ -186,11 +186,16 @@ class FleetRow(_Model):
 
 
 class Delivery(_Model):
-    """The delivery result for one notification URL, identified only by its `number`."""
+    """The delivery result for one notification URL, identified only by its `number`.
+
+    After a failure, `status` is the service's HTTP status, and `failure` says what went wrong.
+    """
 
     number: int
     service: str
     delivered: bool
+    failure: Literal["credentials", "refused", "unanswered", "unknown"] | None = None
+    status: int | None = None
 
 
 class NotificationSetup(_Model):

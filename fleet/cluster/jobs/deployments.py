@@ -287,6 +287,8 @@ class JobState(Frozen):
             texts.append(translate("nomad-job-on", language, places=", ".join(self.places)))
         if self.places and self.url:
             texts.append(translate("application-will-answer", language, url=self.url))
+        if self.places and self.runs_closed:
+            texts.append(translate("gate-fact", language, job=self.name))
         if self.last_run:
             result = "failed" if self.last_run.has_failed else "succeeded"
             at = f"{self.last_run.at.astimezone():%F %H:%M}"

@@ -69,7 +69,6 @@ networks:
 """
 CLOSED = {"name": "403", "8410": "000", "8411": "000", "6379": "000"}
 UNREACHABLE = {"name": "403", "8420": "000", "8421": "000", "route": "000"}
-VERBS = ("open", "publish")
 
 
 @pytest.fixture(scope="module")
@@ -164,7 +163,7 @@ def forwarded(lab, name, *options):
 def test_a_pasted_application_is_closed_by_name_port_and_route(lab, page):
     said = lab.deploy("pasted", PASTED)
     assert UNREACHABLE == ways(lab)
-    assert all(f"muster job {verb} pasted" in said.rpartition("pasted is")[2] for verb in VERBS)
+    assert "muster job open pasted lets you in, and muster job publish pasted everybody" in said
     assert lets_only_the_owner_in(lab, page, "pasted")
     for options in (), ("--port=8421",):
         assert "Make your account\n" == forwarded(lab, "pasted", *options)

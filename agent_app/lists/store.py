@@ -8,7 +8,7 @@ from enum import StrEnum, auto
 
 from agent_app.events import Hub
 from agent_app.lists.words import SHOPPING, ListName, fitting, is_same
-from agent_app.storage.store import Store
+from agent_app.storage.store import Store, unless_the_disk_is_full
 from agent_app.undo.recording import Work, deleting, undoable
 from clients.errors import NotFound
 from fleet.base.frozen import Frozen
@@ -64,7 +64,11 @@ class Lists:
         def work(db: sqlite3.Connection) -> Outcome:
             return _finished(db, Outcome(_meant(db, name, conversation)), conversation)
 
-        return await self.store.run(work)
+        with unless_the_disk_is_full():
+            return await self.store.run(work)
+        return await self.store.run(
+            lambda db: _finished(db, Outcome(_meant(db, name, conversation)), conversation="")
+        )
 
     async def add(
         self, name: ListName | None, texts: Sequence[str], conversation: str = ""

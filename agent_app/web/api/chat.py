@@ -10,9 +10,8 @@ from fastapi.responses import JSONResponse
 from pydantic import BaseModel, Field
 from sse_starlette import EventSourceResponse, ServerSentEvent
 
-from agent_app.records import Message, personal_prefix
-from agent_app.reminders.people import is_shown_to
-from agent_app.web.auth.roles import namespace
+from agent_app.records import Message, namespace, personal_prefix
+from agent_app.web.auth.roles import may_read
 from agent_app.web.bodies import StrictBody
 from agent_app.web.context import (
     CONVERSATION_PATTERN,
@@ -127,7 +126,7 @@ async def messages(
     if len(found) == limit:
         link_next_page(request, response, before=found[0].id)
     own_name = {"conversation": conversation.removeprefix(namespace(key))}
-    shown = (message for message in found if is_shown_to(message.meta, key.requester))
+    shown = (message for message in found if may_read(key, message.meta, message.at))
     return [message.model_copy(update=own_name) for message in shown]
 
 

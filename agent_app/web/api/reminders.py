@@ -8,13 +8,14 @@ from fastapi import APIRouter, Path
 from pydantic import Field
 
 from agent_app.errors import UnknownReminder
+from agent_app.records import namespace
 from agent_app.reminders import changes
 from agent_app.reminders import reminder as model
 from agent_app.reminders.book import Change
 from agent_app.reminders.names import rings_at
 from agent_app.reminders.people import owner_of
 from agent_app.reminders.reminder import Kind, Reminder
-from agent_app.web.auth.roles import namespace, stored_name
+from agent_app.web.auth.roles import stored_name
 from agent_app.web.bodies import StrictBody
 from agent_app.web.context import CONVERSATION_PATTERN, Use, UseKey
 from fleet.base.messages import LANGUAGES, localized

@@ -1,11 +1,13 @@
 """The role each route needs, and the conversations and signals an API key may see. Pure."""
 
 import re
+from collections.abc import Mapping
+from datetime import datetime
 from typing import Any
 
 from agent_app.llm.location import is_outside
-from agent_app.records import Signal, is_personal, personal_prefix
-from agent_app.reminders.people import is_shown_to
+from agent_app.records import Signal, is_author, is_personal, namespace
+from agent_app.reminders.people import ONLY_FOR, is_shown_to
 from fleet.base.messages import localized
 from fleet.home.keys import Forbidden, Key, KeyRole, logs_denied
 
@@ -79,13 +81,6 @@ def may_reach(key: Key, *urls: str | None) -> bool:
     return key.outside or not any(is_outside(url) for url in urls if url)
 
 
-def namespace(key: Key) -> str:
-    """Return the prefix of an API key's conversations. Operators see all but personal ones."""
-    if key.role is KeyRole.HOUSEHOLD:
-        return personal_prefix(key.id)
-    return "" if key.role is KeyRole.OPERATOR else f"key-{key.id}."
-
-
 def stored_name(key: Key, conversation: str) -> str:
     """Map a client's conversation name to its stored name. Raises Forbidden for another's."""
     if not namespace(key) and is_personal(conversation):
@@ -93,9 +88,15 @@ def stored_name(key: Key, conversation: str) -> str:
     return namespace(key) + conversation
 
 
+def may_read(key: Key, meta: Mapping[str, Any], at: datetime) -> bool:
+    """Whether a key sees a message of its conversations. A ring is not for a later namesake."""
+    is_earlier = ONLY_FOR in meta and not is_author(key, key.requester, at)
+    return is_shown_to(meta, key.requester) and not is_earlier
+
+
 def as_seen_by(key: Key, signal: Signal) -> Signal | None:
     """Strip the key's namespace from a signal's conversation; None if hidden from the key."""
-    if signal.kind == "message" and not is_shown_to(signal.data.get("meta", {}), key.requester):
+    if signal.kind == "message" and not may_read(key, signal.data.get("meta", {}), signal.at):
         return None
     prefix, is_household = namespace(key), key.role is KeyRole.HOUSEHOLD
     if not prefix and not is_personal(signal.conversation):

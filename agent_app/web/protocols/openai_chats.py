@@ -11,8 +11,8 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from agent_app.conversation.conversations import LONGEST_TEXT
-from agent_app.records import Role
-from agent_app.web.auth.roles import namespace, stored_name
+from agent_app.records import Role, namespace
+from agent_app.web.auth.roles import stored_name
 from agent_app.web.context import Services
 from agent_app.web.protocols.background_requests import own_words, text_of
 from fleet.home.keys import Key, digest_of

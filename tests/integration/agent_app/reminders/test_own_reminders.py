@@ -17,7 +17,7 @@ from agent_app.records import Caller
 from agent_app.reminders.ringing import Ringer
 from agent_app.storage.migrations import SCHEMA_DIR
 from agent_app.storage.store import Store
-from fleet.home.keys import Keyring, KeyRole, digest_of
+from fleet.home.keys import Keyring, KeyRole, digest_of, room_in
 from fleet.rooms import records as rooms
 from tests.support.family import Home, family
 from tests.support.waiting import wait_for
@@ -76,9 +76,12 @@ def texts(home: Home, who: str) -> str:
     return ", ".join(each["text"] for each in listed(home, who))
 
 
+def conversation(home: Home, who: str) -> str:
+    return home.send(who, "GET /api/conversations/main/messages").text
+
+
 def in_room(home: Home, requester: str, tool: str, **arguments: str) -> str:
-    conversation = f"room-{requester.partition(':')[2].removesuffix('@room')}"
-    caller = Caller(conversation=conversation, turn=tool, requester=requester)
+    caller = Caller(conversation=f"room-{room_in(requester)}", turn=tool, requester=requester)
     return home.portal.call(partial(home.services.gate.call, tool, arguments, caller)).text
 
 
@@ -126,12 +129,9 @@ def test_a_rooms_reminder_is_its_own_until_it_is_muted(home: Home) -> None:
 
 
 def test_an_operators_ring_reaches_no_other_operator(home: Home) -> None:
-    def conversation(who: str) -> str:
-        return home.send(who, "GET /api/conversations/main/messages").text
-
     home.send("olga", "POST /api/reminders", {"when": "in 1 second", "text": "buy the ring"})
-    wait_for("the ring", lambda: "buy the ring" in conversation("olga"))
-    assert "buy the ring" not in conversation("owner")
+    wait_for("the ring", lambda: "buy the ring" in conversation(home, "olga"))
+    assert "buy the ring" not in conversation(home, "owner")
     ringer = Ringer(home.services.reminders, AsyncMock(), notify := AsyncMock())
     home.portal.call(ringer.send_notifications)
     home.portal.call(ringer.notify_people)
@@ -150,10 +150,12 @@ def test_a_new_key_with_an_old_name_gets_nothing(home: Home, role: KeyRole) -> N
     home.say("ben", "remind Cleo tomorrow at 3 pm to water the fern")
     home.say("cleo", "remind Anna tomorrow at 3 pm to return my book")
     assert "water the fern" in texts(home, "ben")
+    wait_for("the ring", lambda: "I am sorry" in conversation(home, "cleo"))
     Keyring(home.services.settings).revoke("cleo")
     assert "water the fern" not in texts(home, "ben")
     invite(home, "cleo", role)
     assert ("", True) == (texts(home, "cleo"), "return my book" in texts(home, "anna"))
+    assert "I am sorry" not in conversation(home, "cleo")
     Keyring(home.services.settings).revoke("cleo")
 
 

@@ -17,6 +17,7 @@ import pytest
 
 from agent_app.conversation.conversations import Conversations
 from agent_app.events import Hub
+from agent_app.lists.store import Lists
 from agent_app.memory.conversation import ConversationLog
 from agent_app.records import Role
 from agent_app.reminders import changes
@@ -234,8 +235,9 @@ def full_disk(store: Store) -> Iterator[None]:
     """Every write to the tables fails as SQLITE_FULL: it needs a page, and may not have one."""
 
     def fill(connection: sqlite3.Connection) -> None:
+        tables = "reminders", "messages", "list_mentions"
         connection.execute("CREATE TABLE filler (bytes BLOB)")
-        for table, event in product(("reminders", "messages"), ("INSERT", "UPDATE", "DELETE")):
+        for table, event in product(tables, ("INSERT", "UPDATE", "DELETE")):
             connection.execute(
                 f"CREATE TRIGGER filling_{table}_{event} AFTER {event} ON {table} "
                 "BEGIN INSERT INTO filler VALUES (zeroblob(100000)); END"
@@ -262,6 +264,13 @@ def test_on_a_full_disk_it_rings_once_and_can_be_stopped(home: Home) -> None:
     home.restart()
     assert ([], 4, 3) == (home.passes(minutes=1), len(home.notices()), len(home.notified))
     assert ["pills"] == [each.text for each in home.stored()]
+
+
+def test_a_list_can_be_read_on_a_full_disk(home: Home) -> None:
+    lists = Lists(home.store, Hub())
+    asyncio.run(lists.add(None, ["tea"]))
+    with full_disk(home.store):
+        assert ["tea"] == [each.text for each in asyncio.run(lists.read(None, "main")).items]
 
 
 def test_a_paused_timer_survives_a_restart_and_does_not_ring(home: Home) -> None:

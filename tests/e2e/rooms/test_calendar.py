@@ -85,7 +85,7 @@ def home(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Home]:
 
 
 def test_the_plan_follows_a_series_across_the_change_of_the_clocks(home: Home) -> None:
-    """One lesson is moved, and one is skipped. The room hears nothing of the private calendar."""
+    """One lesson is moved, and one is skipped. The room hears nothing that is private."""
 
     def plan(days: int, expected: str) -> list[str]:
         return home.asks(f"What is on my calendar {on(days)}?", expected).splitlines()[1:]
@@ -93,7 +93,7 @@ def test_the_plan_follows_a_series_across_the_change_of_the_clocks(home: Home) -
     home.loop.call(home.stage.says, f"Remind me {on(2)} at 4 pm to pack the towels")
     assert ["- 16:00 to 17:00: Swimming"] == plan(-6, "swimming")
     assert [] == plan(1, "nothing")
-    assert ["- 16:00: pack the towels", "- 17:30 to 18:30: Swimming"] == plan(2, "swimming")
+    assert ["- 17:30 to 18:30: Swimming"] == plan(2, "swimming")
     assert [] == plan(8, "nothing")
     assert ["- 16:00 to 17:00: Swimming"] == plan(15, "swimming")
 

@@ -223,6 +223,8 @@ class Reminders:
 
         with unless_the_disk_is_full():
             await self.store.run(work)
+            if changed:
+                await self.store.run(self._table.forget_saved)
         return changed
 
     def _key_id(self, requester: str) -> str:

@@ -68,6 +68,13 @@ class Table:
         for noted in self._noted.values():
             update(connection, noted.reminder, noted.at)
 
+    def forget_saved(self, connection: sqlite3.Connection) -> None:
+        """Drop from memory each change whose row has been written since."""
+        for number, noted in [*self._noted.items()]:
+            row = connection.execute("SELECT * FROM reminders WHERE id = ?", (number,)).fetchone()
+            if row is None or dict(row) != noted.row:
+                del self._noted[number]
+
     def _found(
         self,
         connection: sqlite3.Connection,
@@ -76,10 +83,7 @@ class Table:
         values: Mapping[str, object],
     ) -> list[tuple[dict[str, Any], Reminder, Reminder]]:
         """Each matching row, with its reminder as last known, and as planned for now."""
-        for number, noted in [*self._noted.items()]:
-            row = connection.execute("SELECT * FROM reminders WHERE id = ?", (number,)).fetchone()
-            if row is None or dict(row) != noted.row:
-                del self._noted[number]
+        self.forget_saved(connection)
         found = []
         query = f"SELECT * FROM reminders WHERE {where}"  # noqa: S608 - ours
         values = {"now": now.timestamp(), "zone": str(now.tzinfo), **values}

@@ -5,6 +5,7 @@ import logging
 import time
 from collections.abc import Sequence
 from datetime import UTC, datetime
+from itertools import product
 from urllib.parse import urlsplit
 
 import httpx
@@ -20,7 +21,7 @@ from fleet.base.processes.worker_thread import WorkerThread
 from fleet.cluster import credentials, drains, standby
 from fleet.health import failed_repairs
 from fleet.health.alerts import NOMAD_JOB
-from fleet.health.cluster_view import CONSUL, DOWN, NOMAD, Job, Member, View
+from fleet.health.cluster_view import CONSUL, DOWN, NOMAD, Answer, Job, Member, View
 from fleet.health.rules.cluster import RULES
 from fleet.health.rules.standby import without_former_agent
 from fleet.health.stored import alerts, watches
@@ -105,15 +106,17 @@ class Observer:
 
     async def view(self) -> View:
         """Look at the cluster once. A server that hangs delays this by 20 s at most."""
-        settings, members = self._settings, list[Member]()
+        settings, members, unfinished = self._settings, list[Member](), {}
         if settings.nomad_url:
             found = await self._survey_directly(settings.nomad_url)
-        elif fleet := self._fleet():
-            found = await self._survey(fleet) if credentials.is_formed(settings) else Survey()
-            members = self._members(found)
-        else:
+        elif not (fleet := self._fleet()):
             await self._tunnels.to([])
             return View(datetime.now(UTC))
+        elif credentials.is_formed(settings):
+            members = self._members(found := await self._survey(fleet))
+        else:
+            members = self._members(found := Survey())
+            unfinished = await self._ask_each(fleet)
         jobs, models, now = None, None, datetime.now(UTC)
         try:
             history = history_of(settings)
@@ -142,6 +145,7 @@ class Observer:
             resting=pool_pauses.without_room(settings),
             expired=credentials.expired(settings, known, now),
             repairs=failed_repairs.read(settings),
+            unfinished=unfinished,
         )
 
     async def close(self) -> None:
@@ -168,6 +172,15 @@ class Observer:
         agents = await self._tunnels.to(asked)
         programs = sorted({program for each in fleet for program in self._programs(each)})
         return await self._surveyor.look(agents[: len(names)], agents[len(names) :], programs)
+
+    async def _ask_each(self, fleet: Sequence[Watched]) -> dict[tuple[str, str], Answer | None]:
+        """Ask the agents themselves, servers first. That needs neither a leader nor a token."""
+        first = sorted(fleet, key=lambda each: each.labels[LABEL] != SERVER)[:_MOST_CLIENTS]
+        with self._registry.read() as session:
+            known = [machines.get(session, each.id) for each in first]
+        asked = list(product(await self._tunnels.to(known), (CONSUL, NOMAD)))
+        answers = await asyncio.gather(*(a.ask(self._http, p, is_server=False) for a, p in asked))
+        return {(a.name, p): answer for (a, p), answer in zip(asked, answers, strict=True)}
 
     def _members(self, found: Survey) -> list[Member]:
         settings, clock, now = self._settings, time.monotonic(), datetime.now(UTC)

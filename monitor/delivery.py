@@ -7,6 +7,7 @@ import time
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
+from functools import lru_cache
 from http import HTTPStatus
 from threading import Thread
 from typing import TYPE_CHECKING
@@ -141,10 +142,14 @@ def _result(target: Target, complaints: Sequence[str]) -> Delivery:
 def _targets_of(url: str, number: int) -> Iterator[Target]:
     plugins = _plugins(url)
     for recipient, plugin in enumerate(plugins, len(plugins) > 1):
-        # A slow hash, since the URL may contain a password that a person chose.
-        salt = f"muster-target-{recipient}".encode()
-        key = hashlib.pbkdf2_hmac("sha256", url.encode(), salt, 100_000, 8).hex()
-        yield Target(key, number, recipient, plugin, url)
+        yield Target(_id_of(url, recipient), number, recipient, plugin, url)
+
+
+@lru_cache
+def _id_of(url: str, recipient: int) -> str:
+    """A slow hash, since the URL may contain a password that a person chose."""
+    salt = f"muster-target-{recipient}".encode()
+    return hashlib.pbkdf2_hmac("sha256", url.encode(), salt, 100_000, 8).hex()
 
 
 def _plugins(url: str) -> list[NotifyBase | None]:

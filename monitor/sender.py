@@ -17,6 +17,7 @@ from fleet.health.rules.own_notifications import notification_failing
 from fleet.health.rules.own_state import Route
 from fleet.health.stored import alerts as stored
 from fleet.machines.registry.database import Registry
+from monitor import delivered
 from monitor.delivery import Target
 
 logger = logging.getLogger(__name__)
@@ -98,6 +99,8 @@ class Sender(WorkerThread):
                 left = (*rest, *self._outbox.waiting[len(waiting) :])
                 self._outbox = self._outbox.model_copy(update={"waiting": left, "failures": 0})
             self.save()
+        if is_sent:
+            delivered.record(self._registry, [self._target])
         return is_sent
 
     def _drop_rejected(self) -> bool:

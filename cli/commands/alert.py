@@ -1,5 +1,6 @@
 """`muster alert`: list, mute and dismiss what needs you, and test the notifications."""
 
+from contextlib import suppress
 from datetime import UTC, datetime
 from typing import Annotated
 
@@ -10,7 +11,7 @@ from cli.options import AsJson, Plan, Yes
 from cli.own_state import change, user
 from runtime.opening import registry, settings
 from runtime.terminal.render import print_json, print_result, print_table, since
-from standalone.base.errors import InvalidRequest, SetupFailed
+from standalone.base.errors import InvalidRequest, MusterError, SetupFailed
 
 _TARGET = "A machine, a kind such as disk_full, or an id from `muster status --all`."
 
@@ -105,9 +106,13 @@ def dismiss(
 @app.command("test")
 def send_test(as_json: AsJson = False) -> None:
     """Send a test message to each URL in the setting notify_urls. Exits with 1 if any fails."""
-    from monitor import delivery
+    from monitor import delivered, delivery
 
-    results = delivery.send_test(settings())
+    results = delivery.send_test(loaded := settings())
+    if any(each.delivered for each in results):
+        # The test must also work while the registry does not.
+        with suppress(MusterError), registry(loaded) as opened:
+            delivered.record_test(opened, loaded, results)
     if as_json:
         print_json(results)
     elif results:

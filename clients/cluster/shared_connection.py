@@ -9,10 +9,13 @@ from clients.cluster import connection
 from clients.cluster.connection import Neighbours
 from clients.cluster.nomad import Nomad
 from clients.errors import NotFound, Refused, ServiceUnreachable
+from fleet.base.messages import localized
+from fleet.cluster import credentials
 from fleet.cluster.servers import members
 from fleet.cluster.status import ClusterStatus
 from fleet.home.settings import Settings
 from fleet.machines.records import Machine
+from standalone.base.errors import MusterError
 
 IDLE_SECONDS = 15.0
 
@@ -51,7 +54,12 @@ class SharedConnection:
         machines = () if is_direct else await self._machines()
         if without_cluster is not None and not is_direct and not members(machines):
             return without_cluster
-        return await connection.on_nomad(self._settings, machines, work, self.connect)
+        try:
+            return await connection.on_nomad(self._settings, machines, work, self.connect)
+        except MusterError as error:
+            if members(machines) and not credentials.is_formed(self._settings):
+                raise localized(ServiceUnreachable, "cluster-unfinished") from error
+            raise
 
     async def close(self) -> None:
         """Disconnect. The next request connects again."""

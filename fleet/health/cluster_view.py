@@ -83,7 +83,8 @@ class View:
     `jobs` is None if Nomad's are unknown, and `models` if Consul's checks are. `purged` has the
     jobs that somebody has just deleted, and `expired` the members with an expired certificate.
     A backup or a restore has stopped the `paused` jobs. `voters` lacks the programs that could not
-    be read. An automatic placement has found no room for the `resting` model jobs.
+    be read. An automatic placement has found no room for the `resting` model jobs. While the
+    cluster is not formed, `unfinished` has its agents' own answers, by machine and program.
     """
 
     now: datetime
@@ -98,6 +99,7 @@ class View:
     paused: Collection[str] = ()
     voters: Mapping[str, Collection[str]] = field(default_factory=dict)
     resting: Collection[str] = ()
+    unfinished: Mapping[tuple[str, str], Answer | None] = field(default_factory=dict)
 
     @cached_property
     def by_name(self) -> dict[str, Member]:

@@ -1,10 +1,17 @@
-"""The checklist of a new fleet. Pure."""
+"""The checklist of a new fleet. Pure.
+
+A step is done once its result has been seen to work. A choice or a label only shows that it has
+begun: such a step stays open, and says what is left.
+"""
 
 from collections.abc import Collection, Iterable, Mapping
+from datetime import datetime
 from typing import Any, Literal
 
 from fleet.base.frozen import Frozen
-from fleet.machines.cluster_label import LABEL
+from fleet.base.messages import LANGUAGES, translations
+from fleet.health.rules.cluster import cluster_unfinished, cluster_unreachable, no_leader
+from fleet.health.stored.watches import Watch
 
 StepName = Literal[
     "certificate",
@@ -23,15 +30,20 @@ StepName = Literal[
 
 
 class Progress(Frozen):
-    """How far the fleet has been set up, as far as the API knows."""
+    """How far the fleet has been set up, as far as the API knows.
+
+    None means that it has worked before, and cannot be confirmed now.
+    """
 
     has_pc: bool
-    has_cluster: bool
+    has_cluster: bool | None = False
     has_notifications: bool
     has_backup: bool
     """Whether a backup has succeeded, and the owner has its kit."""
     is_backed_up: bool = False
     has_application: bool = False
+    unproven_applications: tuple[str, ...] = ()
+    """Those that no run has seen healthy. They may have become so since."""
     has_time_zone: bool = False
     has_room: bool = False
     has_only_first_model: bool = False
@@ -44,8 +56,10 @@ class Progress(Frozen):
     """The control node's name, if it is one of the machines."""
     has_data_disk: bool = False
     """Whether `own_machine` has one."""
-    has_standby: bool = False
+    has_standby: bool | None = False
     standby_candidates: tuple[str, ...] = ()
+    left: Mapping[StepName, Mapping[str, str]] = {}
+    """What is left of each step that has begun, in each language."""
 
 
 class Step(Frozen):
@@ -53,7 +67,8 @@ class Step(Frozen):
 
     Only a browser knows whether it trusts the CA with this `fingerprint`, so `certificate` is
     always open. `backup` names the control node as `machine`, whose data disk could keep backups.
-    `standby` has the machines that can be chosen as `candidates`.
+    `standby` has the machines that can be chosen as `candidates`. An open step that has begun says
+    what is `left`, in each language.
     """
 
     name: StepName
@@ -63,6 +78,7 @@ class Step(Frozen):
     has_data_disk: bool = False
     can_restore: bool = False
     candidates: tuple[str, ...] = ()
+    left: Mapping[str, str] = {}
 
 
 def progress_of(
@@ -75,12 +91,25 @@ def progress_of(
     `own` has the addresses and the name of Muster's own computer, which is not an added PC.
     `known` has the other fields.
     """
-    ready = list(machines)
-    return Progress(
-        has_pc=any(name not in own and address not in own for name, address, _ in ready),
-        has_cluster=any(LABEL in labels for _, _, labels in ready),
-        **known,
-    )
+    has_pc = any(name not in own and address not in own for name, address, _ in machines)
+    return Progress(has_pc=has_pc, **known)
+
+
+def cluster_works(watch: Watch | None, now: datetime) -> bool:
+    """Whether the cluster's watch has looked lately, and its servers answer with a leader."""
+    if watch is None or watch.valid_until < now:
+        return False
+    kinds = {no_leader.kind, cluster_unreachable.kind}
+    return not any(each.kind in kinds and each.is_due(now) for each in watch.findings)
+
+
+def left_of_cluster(watch: Watch | None, now: datetime) -> dict[str, str]:
+    """What the machines of an unfinished cluster have last answered, in each language."""
+    findings = watch.findings if watch and now <= watch.valid_until else ()
+    found = next((each for each in findings if each.kind == cluster_unfinished.kind), None)
+    if found is None or found.causes:
+        return translations("first-left-cluster")
+    return {language: f"{found.message(language)}." for language in LANGUAGES}
 
 
 def checklist(progress: Progress | None, *, has_model: bool, fingerprint: str = "") -> list[Step]:
@@ -113,6 +142,7 @@ def checklist(progress: Progress | None, *, has_model: bool, fingerprint: str = 
         Step(
             name=name,
             state="unknown" if is_done is None else "done" if is_done else "open",
+            left=progress.left.get(name, {}) if progress and is_done is False else {},
             **details.get(name, {}),
         )
         for name, is_done in known.items()
@@ -120,4 +150,4 @@ def checklist(progress: Progress | None, *, has_model: bool, fingerprint: str = 
 
 
 def _can_stand_by(progress: Progress) -> bool:
-    return progress.has_standby or bool(progress.standby_candidates)
+    return progress.has_standby is not False or bool(progress.standby_candidates)

@@ -15,7 +15,7 @@ from fleet.machines.readings.records import (
     NotificationSetup,
 )
 from fleet.machines.registry import fleet_list, health, health_history, machines, smart_history
-from monitor import delivery
+from monitor import delivered, delivery
 from netboot.access import ForOperators
 from netboot.problems import documented
 from netboot.services import MachineReference, Use, utc_now
@@ -109,7 +109,9 @@ def send_test_notification(
     services: Use, number: Annotated[int | None, Query(ge=1)] = None
 ) -> list[Delivery]:
     """Send a test message to each configured URL, or only to the one with this `number`."""
-    return delivery.send_test(services.settings, number)
+    results = delivery.send_test(services.settings, number)
+    delivered.record_test(services.registry, services.settings, results)
+    return results
 
 
 @router.put(

@@ -4,7 +4,7 @@ import { useFirstSteps, useFleet } from "../api/queries.js";
 import { isOperator } from "../api/session.js";
 import { div, h, span, useEffect, useState } from "../lib/dom.js";
 import { preference, Store, useStore } from "../lib/store.js";
-import { t } from "../lib/texts.js";
+import { local, t } from "../lib/texts.js";
 import { formAction, choice as select } from "./actions.js";
 import { button, link } from "./controls.js";
 import { badge, card, Item } from "./layout.js";
@@ -67,8 +67,9 @@ function startButton(step, kind) {
   const [, how] = STEPS[step.name];
   if (step.name === "control-node") return h(MoveButton, { kind });
   if (step.name === "standby") return standbyButton(step.candidates ?? [], kind);
-  if (Array.isArray(how)) return link(how, t("set-up"), `button ${kind}`);
-  return button(t(step.name === "kit" ? "first.download" : "set-up"), () => how(step), kind);
+  const text = t(local(step.left) ? "continue" : "set-up");
+  if (Array.isArray(how)) return link(how, text, `button ${kind}`);
+  return button(step.name === "kit" ? t("first.download") : text, () => how(step), kind);
 }
 
 function Checklist() {
@@ -96,7 +97,7 @@ function Checklist() {
         name: isDone ? "check" : STEPS[name][0],
         tone: isDone ? "good" : "",
         title: t(`first.${name}`),
-        detail: !isDone && state !== "skipped" && t(`first.${name}-detail`),
+        detail: !isDone && state !== "skipped" && (local(step.left) ?? t(`first.${name}-detail`)),
       },
       state === "open"
         ? [

@@ -8,7 +8,7 @@ import { badge, card, empty, errorNote, heading, loaded, stat, twoLines, updated
 import { table } from "../components/table.js";
 import { div, h } from "../lib/dom.js";
 import { bytes, MISSING, number, percent } from "../lib/format.js";
-import { t } from "../lib/texts.js";
+import { local, t } from "../lib/texts.js";
 
 /** @typedef {Get<"/api/cluster/capacity">} Capacity */
 
@@ -86,6 +86,7 @@ export function Cluster() {
   const cluster = useCluster();
   const { data: capacity = [], error } = useCapacity();
   const rows = cluster.data?.members ?? [];
+  const left = local(cluster.data?.left);
   return [
     heading(
       [t("nav.cluster"), rows.length > 0 && !cluster.error && badge(cluster.data?.is_healthy ? "healthy" : "degraded")],
@@ -100,13 +101,13 @@ export function Cluster() {
             "card",
             empty(
               "cluster",
-              t("no-cluster"),
-              h("p", null, t("no-cluster-help")),
-              action("flow_build_cluster", {}, "primary"),
+              t(left ? "cluster-unfinished" : "no-cluster"),
+              h("p", null, left ?? t("no-cluster-help")),
+              action("flow_build_cluster", {}, "primary", left && t("fix.flow-build-cluster")),
             ),
           ),
     ),
-    h(Jobs, { machine: "" }),
+    !left && h(Jobs, { machine: "" }),
     rows.length > 0 && card(t("members"), [errorNote(error), members(rows, capacity)]),
   ];
 }

@@ -1,6 +1,7 @@
 """The cluster: its members, capacity, jobs and their logs."""
 
 import asyncio
+from collections.abc import Mapping
 from functools import partial
 from typing import Annotated
 
@@ -16,9 +17,11 @@ from fleet.applications import job_files
 from fleet.applications.job_history import History
 from fleet.base.frozen import Frozen
 from fleet.base.messages import translations
+from fleet.cluster import credentials
 from fleet.cluster.jobs import names as job_names
 from fleet.cluster.jobs.deployments import Capacity, JobReport, JobState, TaskLog, is_musters
 from fleet.cluster.jobs.details import TaskEvent, Usage
+from fleet.cluster.servers import members
 from fleet.cluster.status import Member
 
 router = APIRouter(tags=["cluster"])
@@ -29,12 +32,16 @@ MachineName = Annotated[str | None, Query(max_length=253)]
 
 
 class Cluster(Frozen):
-    """`members` is empty without a cluster. `may_fail` counts servers that the quorum can spare."""
+    """`members` is empty without a cluster. `may_fail` counts servers that the quorum can spare.
+
+    While a cluster has been begun and is not formed, `left` says what is missing, in each language.
+    """
 
     members: tuple[Member, ...]
     leader: str | None
     may_fail: int
     is_healthy: bool
+    left: Mapping[str, str] = {}
 
 
 class ListedJob(JobState):
@@ -46,7 +53,13 @@ class ListedJob(JobState):
 @router.get("/api/cluster")
 async def cluster(web: UseWeb) -> Cluster:
     """The members and their leader."""
-    status = await web.cluster.status(await web.services.on_main(web.services.api.machines()))
+    services = web.services
+    machines = await services.on_main(services.api.machines())
+    if members(machines) and not credentials.is_formed(services.settings):
+        progress = await services.on_main(services.api.progress())
+        if left := progress.left.get("cluster"):
+            return Cluster(members=(), leader=None, may_fail=0, is_healthy=False, left=left)
+    status = await web.cluster.status(machines)
     return Cluster(
         members=status.members,
         leader=status.leader.name if status.leader else None,

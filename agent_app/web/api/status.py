@@ -10,7 +10,8 @@ from fastapi import APIRouter
 from pydantic import BaseModel
 
 from agent_app.control_node import todo_entries
-from agent_app.web.context import Services, Use, UseWeb
+from agent_app.web.api import cluster
+from agent_app.web.context import Services, UseWeb, Web
 from fleet.health.first_steps import Step, checklist
 from fleet.home.pki.authority import authority_of, read_facts
 from fleet.home.pki.page import https_urls
@@ -100,17 +101,30 @@ async def status(web: UseWeb) -> Status:
 
 
 @router.get("/api/first-steps")
-async def first_steps(services: Use) -> list[Step]:
+async def first_steps(web: UseWeb) -> list[Step]:
     """The checklist of a new fleet."""
+    services = web.services
     try:
         progress = await services.on_main(services.api.progress())
     except MusterError:
         progress = None
+    if progress and progress.has_cluster and not progress.has_application:
+        has_application = await _any_works(web, progress.unproven_applications)
+        progress = progress.model_copy(update={"has_application": has_application})
     # The model that Muster starts on its own computer is not the owner's step.
     usable = [each.expert for each in services.router.experts() if each.usable]
     has_model = any(expert.source != "local" for expert in usable)
     fingerprint = await asyncio.to_thread(_browser_ca, services.settings)
     return checklist(progress, has_model=has_model, fingerprint=fingerprint)
+
+
+async def _any_works(web: Web, applications: Sequence[str]) -> bool:
+    """Ask the cluster: no run sees an application become healthy after a slow start."""
+    for name in applications:
+        with suppress(MusterError):
+            if (await cluster.job(name, web)).containers_work:
+                return True
+    return False
 
 
 def _browser_ca(settings: Settings) -> str:

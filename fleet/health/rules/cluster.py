@@ -85,6 +85,25 @@ def cluster_unreachable(view: View, before: Before) -> Iterator[Finding]:
         yield from kept(view, before)
 
 
+@rule("warning")
+def cluster_unfinished(view: View, _: Before) -> Iterator[Finding]:
+    """A cluster's creation or recovery has stopped halfway. Ends when a run has formed it."""
+    if not view.unfinished:
+        return
+
+    def machines(program: str, *answers: str | None) -> str:
+        found = (m for (m, p), said in view.unfinished.items() if p == program and said in answers)
+        return ", ".join(sorted(found))
+
+    names = {program: machines(program, *DOWN) for program in (CONSUL, NOMAD)}
+    names["silent"] = machines(CONSUL, None)
+    yield Finding(
+        values=names | {f"has_{key}": int(bool(each)) for key, each in names.items()},
+        causes=tuple(id_of(AWAY, each.name) for each in view.members if each.presence == "busy"),
+        fix=Fix(tool="flow_build_cluster"),
+    )
+
+
 @rule("critical", hold=HOLD)
 def agent_down(view: View, before: Before) -> Iterator[Finding]:
     """A member's Consul or Nomad is stopped, hangs or is cut off. Ends when it works again."""
@@ -244,6 +263,7 @@ def member_away(view: View, _: Before) -> Iterator[Finding]:
 RULES = (
     no_leader,
     cluster_unreachable,
+    cluster_unfinished,
     agent_down,
     member_drained,
     wrong_vote,

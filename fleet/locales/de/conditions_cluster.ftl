@@ -11,6 +11,19 @@ condition-no-leader-consequence = { $follows ->
 condition-cluster-unreachable = Der Cluster kann nicht geprüft werden: { $reason }
 condition-cluster-unreachable-remedy = Siehe: muster cluster status. Falls nach einer Wiederherstellung ein Token abgelehnt wird, wiederhole sie.
 condition-cluster-unreachable-consequence = der Cluster ist nicht erreichbar
+cluster-unfinished = Der Cluster ist noch nicht fertig und führt deshalb keine Jobs aus.
+cluster-unfinished-remedy = Die Seite Cluster zeigt, was fehlt, und setzt den Aufbau fort.
+condition-cluster-unfinished = Der Aufbau des Clusters ist stehen geblieben{ $has_consul ->
+        [1] . Consul läuft nicht auf { $consul }
+       *[0] {""}
+    }{ $has_nomad ->
+        [1] . Nomad läuft nicht auf { $nomad }
+       *[0] {""}
+    }{ $has_silent ->
+        [1] . Keine Antwort von { $silent }
+       *[0] {""}
+    }
+condition-cluster-unfinished-remedy = So setzt du ihn fort: muster cluster create
 condition-agent-down = { cluster-program } { $state ->
         [stopped] läuft nicht
         [hangs] hängt

@@ -59,3 +59,5 @@ page-restore_retries = Die Wiederherstellung kommt nicht weiter und versucht es 
 page-restore_failed = Die Wiederherstellung ist fehlgeschlagen; Musters Daten sind unverändert.
 page-restore_done = Muster ist zurück. Falls du nach jener Sicherung einen Schlüssel widerrufen hast, widerrufe ihn noch einmal.
 page-restore_stopped-jobs = Einige Anwendungen laufen noch nicht.
+page-fix_flow-build-cluster = Aufbau fortsetzen
+page-cluster-unfinished = Der Cluster ist noch nicht fertig

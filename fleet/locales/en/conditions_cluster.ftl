@@ -11,6 +11,19 @@ condition-no-leader-consequence = { $follows ->
 condition-cluster-unreachable = The cluster cannot be checked: { $reason }
 condition-cluster-unreachable-remedy = See: muster cluster status. If a token is refused after a restore, run that restore again.
 condition-cluster-unreachable-consequence = the cluster cannot be reached
+cluster-unfinished = The cluster is not finished, so it runs no jobs yet.
+cluster-unfinished-remedy = The page Cluster shows what is left, and continues it.
+condition-cluster-unfinished = Setting up the cluster has stopped halfway{ $has_consul ->
+        [1] . Consul does not run on { $consul }
+       *[0] {""}
+    }{ $has_nomad ->
+        [1] . Nomad does not run on { $nomad }
+       *[0] {""}
+    }{ $has_silent ->
+        [1] . No answer from { $silent }
+       *[0] {""}
+    }
+condition-cluster-unfinished-remedy = Continue it: muster cluster create
 condition-agent-down = { cluster-program } { $state ->
         [stopped] is not running
         [hangs] hangs

@@ -59,3 +59,5 @@ page-restore_retries = The restore is held up, and tries again every two minutes
 page-restore_failed = The restore has failed, and Muster's data is unchanged.
 page-restore_done = Muster is back. If you revoked a key after that backup, revoke it again.
 page-restore_stopped-jobs = Some applications are not running yet.
+page-fix_flow-build-cluster = Continue building
+page-cluster-unfinished = The cluster is not finished

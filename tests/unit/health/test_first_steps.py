@@ -13,11 +13,11 @@ CONTROL_NODE = ("control-1", "10.0.0.1", {LABEL: "server"})
     ("machines", "expected"),
     [
         ([], []),
-        ([CONTROL_NODE], ["cluster"]),
+        ([CONTROL_NODE], []),
         ([("control-1", "10.0.0.9", {})], []),  # at its former address
         ([("renamed", "10.0.0.1", {})], []),
         ([("attic", "10.0.0.2", {})], ["pc"]),
-        ([CONTROL_NODE, ("attic", "10.0.0.2", {})], ["pc", "cluster"]),
+        ([CONTROL_NODE, ("attic", "10.0.0.2", {})], ["pc"]),
     ],
 )
 def test_the_control_node_is_not_an_added_pc(machines: list, expected: list[str]) -> None:

@@ -17,7 +17,7 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy.exc import SQLAlchemyError
 
 from fleet.applications.known_secrets import redactor
-from fleet.home.audit import AuditReport, Outcome, Requester
+from fleet.home.audit import AuditReport
 from fleet.home.audit_spool import DEFERRED, AuditSpool
 from fleet.home.settings import Settings
 from fleet.machines.operations.results import AuditEntry, MachineResult, read_results
@@ -70,28 +70,19 @@ class AuditLog:
         for each in waiting:
             if (run := runs.get(each.run)) is None:
                 self.record(each.ended("failed", "Prefect no longer has its run."))
-            elif run.has_ended:
-                outcome, detail = _end_of(run)
-                self.record(each.ended(outcome, _before_cancellation(prefect, run) or detail))
+            elif (run.has_ended or run.run_count > 1) and (end := _end(prefect, each, run)):
+                self.record(end)
 
-    def add_runs(self, ended: Sequence[FlowRun]) -> None:
-        """Record the runs that a schedule or Prefect's own page has started, or retried."""
-        from catalogue.deployments import PREFECT_USER
-        from catalogue.entries import all_operations
-        from catalogue.requests import arguments_of, titles
+    def add_run(self, prefect: Prefect, run: FlowRun) -> None:
+        """Record what a schedule or Prefect's page has asked of a run. `follow_runs` ends it."""
+        from catalogue import run_audit
 
         with self.registry.read() as session:
-            known = audit.outcomes(session, [run.id for run in ended])
-        for run in filter(_is_requested_change, ended):
-            outcome, detail = _end_of(run)
-            if known & {(run.id, outcome), (run.id, "started")}:
-                continue
-            who = str(run.parameters.get("requested_by", PREFECT_USER))
-            by = Requester(who=who, entrance="prefect", change=f"{run.id}-{outcome}")
-            report = by.asks(run.deployment.replace("-", "_"), f"{run.deployment} ({run.name})")
-            if entry := all_operations(self.settings.site).get(run.deployment):
-                report = by.asks(entry.tool, titles(entry, arguments_of(entry, run.parameters)))
-            self.record(report.ended(outcome, detail, run=run.id))
+            known = audit.of_run(session, run.id)
+        missing = run_audit.missing(run, prefect.history(run.id), known, self.settings.site)
+        for report, at in missing:
+            with self.registry.write() as session:
+                audit.record(session, report.cleaned(redactor(self.settings)), at)
 
 
 def defer(settings: Settings, report: AuditReport) -> None:
@@ -105,27 +96,10 @@ def _spool(settings: Settings) -> AuditSpool:
     return AuditSpool(settings.home / DEFERRED)
 
 
-def _is_requested_change(run: FlowRun) -> bool:
-    """Previews, and Muster's own hourly and nightly runs, are not."""
-    from catalogue.entries import all_operations
-    from clients.prefect.failures import PREVIEW
+def _end(prefect: Prefect, entry: AuditEntry, run: FlowRun) -> AuditEntry | None:
+    from catalogue import run_audit
 
-    is_routine = PREVIEW in run.tags or "auto-scheduled" in run.tags
-    return run.is_operation or (run.deployment in all_operations() and not is_routine)
+    def results() -> list[MachineResult]:
+        return read_results(prefect.artifacts(run.id))
 
-
-def _before_cancellation(prefect: Prefect, run: FlowRun) -> str:
-    """What a cancelled run has done. A retry's results may be those of an earlier attempt."""
-    if run.state_type != "CANCELLED" or run.run_count != 1 or not run.is_operation:
-        return ""
-    results = sorted(read_results(prefect.artifacts(run.id)), key=lambda x: x.status == "skipped")
-    return " ".join(each.sentence() for each in results)
-
-
-def _end_of(run: FlowRun) -> tuple[Outcome, str]:
-    from clients.prefect.failures import reason_of
-
-    if run.state_type == "COMPLETED":
-        return "ok", ""
-    reason = reason_of(run.state.message if run.state else None, "")
-    return "cancelled" if run.state_type == "CANCELLED" else "failed", reason
+    return run_audit.ended(entry, run, prefect.history(run.id), results)

@@ -132,7 +132,9 @@ class Submission:
             results = [in_process.change(*work)]
         if self.operation.needs_fleet:
             in_process.refresh_inventory(state)
-        return Submitted(results=results, value=actor.value)
+        # A retry or a cancellation has no outcome before its run has ended.
+        run = actor.value if isinstance(actor.value, FlowRun) else None
+        return Submitted(run=run, results=results, value=actor.value)
 
     def _launch(self, request: Request, *, force: bool) -> Submitted:
         operation, exact = self.operation, request.exact

@@ -38,9 +38,8 @@ def ending_text(ending: Ending, language: str = "en") -> str:
     has_failure = any(result.status == "failed" for result in ending.results)
     # After a crash or a cancellation, the results may be those of an earlier attempt.
     if ending.results and run.state_type == ("FAILED" if has_failure else "COMPLETED"):
-        can_retry = has_failure and run.deployment != "run-command"
         hint = translate("operation-retry-hint", language, count=len(ending.results))
-        return results_text(ending.results, language) + (f"\n\n{hint}" if can_retry else "")
+        return results_text(ending.results, language) + (f"\n\n{hint}" if has_failure else "")
     key, reason = _key(run), full_stop(ending.reason or "")
     text = translate("run-ended", language, outcome=key, reason=reason, **subject(run, language))
     if key in {"check", "ready", "done"} and (changed := _CHANGED.search(ending.recap or "")):

@@ -114,7 +114,7 @@ class RunWatcher:
             "conversation": conversation,
             "requester": requester,
             "link": self.settings.flow_run_url(run.id),
-            "state": run.state_type,
+            "state": run.shown_state,
             "watched_at": moment(now),
             "language": language,
             "origin": origin.value,
@@ -245,11 +245,11 @@ class RunWatcher:
         if now - self._looked.get(known.id, 0.0) >= PROGRESS_SECONDS:
             self._looked[known.id] = now
             progress = await self.prefect.progress(known.id)
-        if (run.state_type, progress) != (known.state, known.progress):
+        if (run.shown_state, progress) != (known.state, known.progress):
             query = "UPDATE watched_runs SET state = ?, progress = ? WHERE id = ?"
-            values = (run.state_type, progress, known.id)
+            values = (run.shown_state, progress, known.id)
             await self.store.execute(query, values)
-            self._signal(known, run.state_type, progress)
+            self._signal(known, run.shown_state, progress)
 
     async def _will_restart(self, run: FlowRun) -> bool:
         """Whether the run crashed before it began, and the reconciler will schedule it again."""

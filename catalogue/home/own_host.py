@@ -5,7 +5,7 @@ function.
 """
 # ruff: noqa: PLC0415, ARG001 - slow imports; some parameters are only for the title
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from contextlib import closing
 from functools import partial
 from typing import TYPE_CHECKING, Annotated, Any, Literal
@@ -18,8 +18,8 @@ from fleet.base.messages import Text
 from fleet.home import backup_wanted
 
 if TYPE_CHECKING:
-    from clients.prefect.cancellation import Cancellation
     from clients.prefect.client import Prefect
+    from clients.prefect.responses import FlowRun
     from fleet.home.keys import Key
 
 Name = Annotated[str, line("What it applies to.")]
@@ -136,7 +136,11 @@ def retry_run(host: Host, run: Name, name: Name = "", parameters: Found = None) 
     with _prefect(host) as prefect:
         if not prefect.run(run).has_ended:
             raise refusal("run-not-ended")
-        retry = partial(prefect.retry, run, parameters)
+
+        def retry() -> FlowRun:
+            prefect.retry(run, parameters)
+            return prefect.run(run)
+
         return (yield from _steps(Text("state-plan-retry"), retry))
 
 
@@ -146,15 +150,20 @@ def cancel_run(host: Host, run: Name, name: Name = "") -> HostSteps:
     with _prefect(host) as prefect:
         if (found := prefect.run(run)).has_ended:
             raise refusal("run-has-ended")
-        preview = cancel_preview(prefect.cancellation(run, found.run_count))
-        return (yield from _steps(preview, partial(prefect.cancel_after_finishing, found)))
+
+        def cancel() -> FlowRun:
+            prefect.cancel(run)
+            return prefect.run(run)
+
+        return (yield from _steps(cancel_preview(found, prefect.finishing(found)), cancel))
 
 
-def cancel_preview(cancellation: Cancellation) -> Text:
-    if not cancellation.finishing:
+def cancel_preview(run: FlowRun, finishing: Sequence[str]) -> Text:
+    """`finishing` names the machines whose work cannot be stopped."""
+    if not finishing:
         return Text("state-plan-cancel")
-    key = "state-plan-cancel-waits" if cancellation.waits_for else "state-plan-cancel-abandons"
-    return Text(key, machines=", ".join(cancellation.finishing))
+    key = "state-plan-cancel-abandons" if run.is_being_cancelled else "state-plan-cancel-waits"
+    return Text(key, machines=", ".join(finishing))
 
 
 @local("runs retry (a provisioning)")

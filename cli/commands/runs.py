@@ -164,10 +164,10 @@ def cancel(run: Run, plan: Plan = False, yes: Yes = False, as_json: AsJson = Fal
         return
     with _opened(run) as (loaded, prefect, found):
         given = {"name": _title(loaded, found), "run": found.id}
-        finishing = change(own_host.cancel_run, given, plan, yes, as_json)
-        after = prefect.run(found.id)
+        after = change(own_host.cancel_run, given, plan, yes, as_json)
+        finishing = ", ".join(prefect.finishing(after)) if after.state_type == "RUNNING" else ""
         state = after.state_type.lower() if after.has_ended else "being cancelled"
-        waits = finishing and translate("run-finishing", "en", machines=", ".join(finishing))
+        waits = finishing and translate("run-finishing", "en", machines=finishing)
         print_result(_facts(loaded, after), waits or f"The run is {state}.", as_json)
 
 
@@ -231,9 +231,11 @@ def _require(run: FlowRun, *states: State) -> None:
 
 
 def _title(loaded: Settings, run: FlowRun) -> str:
-    facts = _shown(_facts(loaded, run))
-    where = f" on {facts['machines']}" if facts["machines"] else ""
-    return f"{facts['run']}: {facts['what']}{where}"
+    from catalogue.run_titles import run_titles
+    from fleet.applications.known_secrets import redactor
+    from runtime.terminal.flow_run import short_id
+
+    return f"{short_id(run)}: {_cell(redactor(loaded)(run_titles(run, loaded.site)['en']))}"
 
 
 def _resume(

@@ -11,6 +11,7 @@ from pydantic import TypeAdapter
 
 from clients.errors import NotFound, Refused, ServiceUnreachable
 from clients.http import Async, Blocking, Steps, operation
+from clients.prefect.attempts import BY_THE_AGENT, THROUGH_MUSTER
 from clients.prefect.cancellation import Cancellations
 from clients.prefect.deployments import NAMED, PAGE
 from clients.prefect.responses import (
@@ -202,17 +203,12 @@ class _Runs(Cancellations):
 
     @operation
     def cancel(self, run_id: str) -> Steps[None]:
-        """Cancel a flow run: through its worker if it is running, otherwise immediately."""
-        yield from self._cancel(run_id)
+        """Cancel a flow run: through its worker if it is running, otherwise immediately.
 
-    @operation
-    def cancel_after_finishing(self, run: FlowRun) -> Steps[tuple[str, ...]]:
-        """Like `cancel`, but let machines finish what cannot be stopped. Returns their names."""
-        is_running = run.state_type == "RUNNING"
-        if is_running and (names := (yield from self._request_cancellation(run.id, run.run_count))):
-            return names
-        yield from self._cancel(run.id)
-        return ()
+        Machines first finish what cannot be stopped, unless it is the second request.
+        """
+        message = f"Cancelled {self.who}"
+        yield from self._set_state(run_id, "CANCELLING", "Cancelling", message, force=False)
 
     @operation
     def settle(self, run_id: str, state_type: str, message: str) -> Steps[None]:
@@ -226,10 +222,6 @@ class _Runs(Cancellations):
             if not child.has_ended:
                 name = state_type.capitalize()
                 yield from self._set_state(child.id, state_type, name, message)
-
-    def _cancel(self, run_id: str) -> Steps[None]:
-        message = f"Cancelled {self.who}"
-        yield from self._set_state(run_id, "CANCELLING", "Cancelling", message, force=False)
 
     def _set_state(
         self, run_id: str, state_type: str, name: str, message: str, *, force: bool = True
@@ -273,7 +265,7 @@ class _Runs(Cancellations):
 class Prefect(_Runs, Blocking):
     """The blocking Prefect client, for use in threads."""
 
-    who = "through Muster"
+    who = THROUGH_MUSTER
 
 
 class RetryingPrefect(Prefect):
@@ -286,7 +278,7 @@ class RetryingPrefect(Prefect):
 class AsyncPrefect(_Runs, Async):
     """The async Prefect client."""
 
-    who = "by the agent"
+    who = BY_THE_AGENT
 
     async def progress(self, run_id: str) -> float:
         """A run's progress in percent; 0 if unknown."""

@@ -15,6 +15,8 @@ FINAL_STATES = frozenset({"COMPLETED", "FAILED", "CRASHED", "CANCELLED"})
 FAILED_STATES = frozenset({"FAILED", "CRASHED"})
 # A worker has taken the run and it has not ended, so it should have a process.
 LIVE_STATES = frozenset({"PENDING", "RUNNING", "CANCELLING"})
+FINISHING = "Finishing"
+"""The name of the RUNNING state of a cancelled run that waits for its machines."""
 
 
 class PrefectAnswer(BaseModel):
@@ -39,6 +41,10 @@ class RunState(PrefectAnswer):
     message: str | None = None
     timestamp: datetime
 
+    @property
+    def is_cancellation(self) -> bool:
+        return self.type in {"CANCELLING", "CANCELLED"} or self.name == FINISHING
+
 
 class FlowRun(PrefectAnswer):
     """A flow run; `flow` and `deployment` are names, empty when they are unknown."""
@@ -62,6 +68,15 @@ class FlowRun(PrefectAnswer):
     @property
     def state_type(self) -> str:
         return self.state.type if self.state else "SCHEDULED"
+
+    @property
+    def is_being_cancelled(self) -> bool:
+        return self.state is not None and self.state.is_cancellation and not self.has_ended
+
+    @property
+    def shown_state(self) -> str:
+        """Its state type for people: a run that waits for its machines is CANCELLING too."""
+        return "CANCELLING" if self.is_being_cancelled else self.state_type
 
     @property
     def is_operation(self) -> bool:

@@ -13,7 +13,10 @@ _WARNING_ENDINGS = ("refused", "cancelled", "unknown", "other-hardware")
 def tone_of(event: Event) -> EventTone:
     data = event.data or {}
     if event.kind == "operation-finished":
-        status = data.get("result", {}).get("status")
+        result = data.get("result", {})
+        if result.get("outcome") == "interrupted":  # nobody has seen the machine fail
+            return "warn"
+        status = result.get("status")
         return "bad" if status == "failed" else "warn" if status == "skipped" else ""
     if event.kind == "playbook-finished":
         # Without Ansible's recap, the playbook did not get to its end.

@@ -95,5 +95,6 @@ def end_work(
     with opened(settings) as records:
         if work.provisioning_id is not None:
             records.provisioning_ended(work.provisioning_id, outcome, reason, at)
-        if work.machine is not None:
+        # A cancellation is no evidence of a failure: the reconciler asks the machine.
+        if work.machine is not None and outcome is not ProvisioningState.CANCELLED:
             records.manual_provisioning_ended(work.machine, flow_run_id, reason)

@@ -55,7 +55,7 @@ def has_outlasted_request(run: Run, machine: Machine) -> bool:
 def is_requested(run: Run) -> bool:
     if _may_be_requested.is_set():
         with _prefect(run) as prefect:
-            return prefect.cancellation(run.id, flow_run.run_count).is_requested
+            return prefect.run(run.id).is_being_cancelled
     return False
 
 

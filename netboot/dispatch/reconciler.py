@@ -30,7 +30,7 @@ from fleet.machines.records import Provisioning
 from fleet.machines.registry import machines, manual_provisioning, provisionings, reboots
 from fleet.machines.registry.database import Registry
 from fleet.machines.states import MachineState, ProvisioningState
-from netboot.dispatch import provisioning_control, unsubmitted
+from netboot.dispatch import cancelled_provisioning, provisioning_control, unsubmitted
 from standalone.base import locks
 from standalone.base.atomic_files import atomic_write
 
@@ -122,6 +122,7 @@ class Reconciler(WorkerThread):
         self._registry = registry
         self._orchestrator = orchestrator
         self._seen: dict[str, str] = {}
+        self._audited: set[str] = set()
         self._ended: Sequence[FlowRun] | None = None
         self._next_day = 0.0
         self._told_file = settings.home / "todo-told-until"
@@ -171,9 +172,15 @@ class Reconciler(WorkerThread):
 
     def _complete_audit(self) -> None:
         log, now = AuditLog(self._settings, self._registry), datetime.now(UTC)
+        ended = [(run, run.state) for run in reversed(self._ended or ()) if run.state]
+        self._audited &= {state.id for _, state in ended}
+        for run, state in ended:
+            is_new = state.id not in self._audited and state.timestamp > self._told_before
+            # The agent's report of a very short run may still be on its way.
+            if is_new and not is_for_its_hook(run, now):
+                log.add_run(self._orchestrator, run)
+                self._audited.add(state.id)
         log.follow_runs(self._orchestrator)
-        # The agent's report of a very short run may still be on its way.
-        log.add_runs([run for run in reversed(self._ended or ()) if not is_for_its_hook(run, now)])
 
     def _forget_locks(self) -> None:
         locks.forget_ended_runs(self._settings.locks_dir)
@@ -300,12 +307,15 @@ class Reconciler(WorkerThread):
             provisionings.requeued(session, provisioning.id, now=now)
 
     def _end_provisioning(self) -> None:
-        """Mark machines as failed if a manual flow run ended without making them ready."""
+        """Settle the machines whose manual flow run ended without making them ready."""
         with self._registry.read() as session:
             unfinished = manual_provisioning.unfinished(session)
         runs = self._orchestrator.runs(run_id for _, run_id in unfinished)
         for machine, run_id in unfinished:
             run = runs.get(run_id)
+            if run and run.state_type == "CANCELLED":
+                cancelled_provisioning.settle(self._settings, self._registry, machine, run)
+                continue
             end = provisioning_end(run)
             if end is None:
                 continue

@@ -78,3 +78,17 @@ def skip_worker_metadata() -> None:
         return None
 
     BaseWorker._worker_metadata = nothing
+
+
+def let_machines_finish() -> None:
+    """Make every cancellation wait for apt and systemd, which go on when their run is killed.
+
+    Prefect's pages force their state changes, and no setting adds a rule to that policy.
+    """
+    from prefect.server.orchestration.core_policy import CoreFlowPolicy, MinimalFlowPolicy
+
+    from runtime.prefect.finishing import LetMachinesFinish
+
+    for policy in (CoreFlowPolicy, MinimalFlowPolicy):
+        rules = [LetMachinesFinish, *policy.priority()]
+        policy.priority = staticmethod(rules.copy)  # pyrefly: ignore[bad-assignment]

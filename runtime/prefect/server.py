@@ -44,6 +44,7 @@ def application() -> ASGIApp:
     patches.lock_sqlite_at_begin()
     patches.poll_background_tasks_less_often()
     patches.use_bundled_collections()
+    patches.let_machines_finish()
     # Prefect's automations call the inner application in memory.
     app = LongPoll(create_app(final=True))
     login = os.environ.get("PREFECT_SERVER_API_AUTH_STRING")

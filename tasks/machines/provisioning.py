@@ -14,6 +14,7 @@ from prefect.results import ResultRecord
 from pydantic import BaseModel
 
 from clients.prefect.environment import results_dir
+from clients.ssh import verification
 from fleet.cluster import inventory
 from fleet.home.settings import Settings
 from fleet.machines.records import Machine
@@ -80,9 +81,9 @@ def refresh_inventory(
 # No persisted result: every retry, even after Completed, must look at the machine again before it
 # calls it ready.
 @task(name="verify", persist_result=False)
-def verify(settings: Settings, machine: Machine) -> ssh.Verification:
+def verify(settings: Settings, machine: Machine) -> verification.Verification:
     """Check on the machine itself that the playbook has configured it."""
     log = get_run_logger()
-    seen = retry_transient(settings, log)(ssh.verify, settings, machine)
+    seen = retry_transient(settings, log)(verification.verify, settings, machine)
     log.info("%s answers by its name and has the roles: %s", machine.name, ", ".join(seen.roles))
     return seen

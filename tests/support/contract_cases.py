@@ -78,10 +78,8 @@ def _of_run(state: Any) -> Case:
     )
     fakes = {
         f"{_PREFECT}.Prefect.run": run,
-        f"{_PREFECT}.Prefect.cancellation": SimpleNamespace(finishing=()),
-        f"{_PREFECT}.AsyncPrefect.cancellation": AsyncMock(
-            return_value=SimpleNamespace(finishing=())
-        ),
+        f"{_PREFECT}.Prefect.finishing": (),
+        f"{_PREFECT}.AsyncPrefect.finishing": AsyncMock(return_value=()),
         f"{_PREFECT}.AsyncPrefect.run": AsyncMock(return_value=run),
         f"{_PREFECT}.AsyncPrefect.recent_runs": AsyncMock(return_value=[run]),
         f"{_PREFECT}.AsyncPrefect.artifacts": AsyncMock(return_value=()),

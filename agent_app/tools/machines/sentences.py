@@ -129,7 +129,7 @@ def _run_words(run: FlowRun, machines: str | None, language: str) -> str:
         "run-summary",
         language,
         check=bool(run.parameters.get("check")),
-        state=run.state_type.lower(),
+        state=run.shown_state.lower(),
         **subject(run, language, machines),
     )
     is_live = run.state_type not in FINAL_STATES

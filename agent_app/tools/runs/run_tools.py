@@ -20,14 +20,15 @@ from agent_app.tools.own_host import examine, submit
 from agent_app.tools.plan import PlanTools, accepting, steps_left
 from agent_app.tools.runs.flows import machine_in, risk_of
 from agent_app.tools.runs.playbooks import LONGEST_LIMIT
-from catalogue.confirmation import harm_of
+from catalogue.confirmation import harm_of, name_to_type
 from catalogue.entries import all_operations, deployed
 from catalogue.home import own_host
 from catalogue.machines.previews.playbooks import EVERY_MACHINE
 from catalogue.operation import Operation, Risk
 from catalogue.outdated import RENEWED, arguments_again, parameters_again
 from catalogue.plans import PLAN_FLOW, PLAN_TOOL, Step
-from catalogue.requests import Request, title
+from catalogue.requests import Request, titles
+from catalogue.run_titles import run_titles
 from catalogue.schemas import ACCEPTANCE
 from clients.prefect.client import AsyncPrefect
 from clients.prefect.failures import is_listed, reason_of
@@ -71,10 +72,14 @@ _MACHINE = {
 }
 RUN_PARAMETERS = takes({"run": _RUN, "machine": _MACHINE})
 _FILLED_IN = {"description": "Leave this out: it is filled in."}
+_WHAT = {"type": "object", **_FILLED_IN}
+_CANCEL_PARAMETERS = takes({"run": _RUN, "machine": _MACHINE, "what": _WHAT})
 _RETRY_PARAMETERS = takes(
     {
         "run": _RUN,
         "machine": _MACHINE,
+        "what": _WHAT,
+        "challenge": {"type": "string", **_FILLED_IN},
         "action": {"type": "string", **_FILLED_IN},
         "reboot": {"type": "boolean", **_FILLED_IN},
         "steps": {"type": "array", **_FILLED_IN},
@@ -97,6 +102,17 @@ LIST_PARAMETERS = takes(
 )
 
 
+def _title(key: str, given: Arguments, language: str) -> str:
+    """A call that was refused before it was settled has only the run as it was asked for."""
+    what = given.get("what")
+    named = what.get(language) if isinstance(what, dict) else None
+    return translate(key, language, what=named or given.get("run", LAST))
+
+
+def _retry_risk(given: Arguments) -> Risk:
+    return Risk.DESTRUCTIVE if "challenge" in given else own_host.retry_run.risk
+
+
 @dataclass(frozen=True)
 class RunTools(ToolSet):
     """Builds the tools that list, explain, retry and cancel flow runs."""
@@ -114,26 +130,44 @@ class RunTools(ToolSet):
         run = chosen_run(given["run"], machine_in(given), runs, ended=ended)
         machines = machines_of(run)
         settled: dict[str, Any] = {"run": run.id} | ({"machine": machines} if machines else {})
+        if ended is None:
+            return settled
         if ended and run.has_ended:
             await self._require_retryable(run)
-        if ended is not None:
-            entry = own_host.retry_run if ended else own_host.cancel_run
-            await examine(self.settings, entry, run=run.id)
-        if ended and self.plans and (left := await self._steps_left(run)):
+        await examine(
+            self.settings, own_host.retry_run if ended else own_host.cancel_run, run=run.id
+        )
+        settled["what"] = await asyncio.to_thread(run_titles, run, self.settings.site)
+        if ended:
+            settled |= await self._repeated(run, machines)
+        return settled | {"what": {code: self.redact(t) for code, t in settled["what"].items()}}
+
+    async def _repeated(self, run: FlowRun, machines: str | None) -> dict[str, Any]:
+        """The arguments by which a retry is judged and confirmed like the request that it repeats.
+
+        A retry that destroys something has the name to type as `challenge`.
+        """
+        if self.plans and (left := await self._steps_left(run)):
+            tool = self.plans.tool()
             plan = await self.plans.settle({"steps": [*left.values()]})
-            if self.plans.risk(plan) is Risk.DESTRUCTIVE:
+            what = {code: tool.title(plan, code) for code in LANGUAGES}
+            settled = {"action": PLAN_TOOL, "what": what, **plan}
+            is_final = tool.risk(plan) is Risk.DESTRUCTIVE
+            return settled | ({"challenge": tool.challenge(plan) or ""} if is_final else {})
+        if (found := await self._examined(run)) is None:
+            return {}
+        operation, request = found
+        shown = {"reboot", *ACCEPTANCE, *RENEWED}
+        settled = {name: value for name, value in request.exact.items() if name in shown}
+        settled |= {"action": operation.tool, "what": titles(operation, request.exact)}
+        # From Prefect's UI, so it may name groups.
+        has_groups = not operation.on_cluster and not run.parameters.get("machine_ids")
+        if has_groups:
+            settled["machine"] = f"{machines},{EVERY_MACHINE}"
+        if harm_of(operation, request.exact).risk is Risk.DESTRUCTIVE:
+            if has_groups or operation.by_hand:
                 raise localized(ToolRefused, "run-destructive")
-            return {"run": run.id, "action": PLAN_TOOL, **plan}
-        if ended and (found := await self._examined(run)):  # the operation's own rules apply
-            operation, request = found
-            if harm_of(operation, request.exact).risk is Risk.DESTRUCTIVE:
-                raise localized(ToolRefused, "run-destructive")
-            settled["action"] = operation.tool
-            shown = {"reboot", *ACCEPTANCE, *RENEWED}
-            settled |= {k: v for k, v in request.exact.items() if k in shown}
-            # From Prefect's UI, so it may name groups.
-            if not operation.on_cluster and not run.parameters.get("machine_ids"):
-                settled["machine"] = f"{machines},{EVERY_MACHINE}"
+            settled["challenge"] = name_to_type(operation, request.exact)
         return settled
 
     async def _steps_left(self, run: FlowRun) -> dict[int, Step]:
@@ -163,16 +197,13 @@ class RunTools(ToolSet):
         run = await self.prefect.run(given["run"])
         if (found := await self._examined(run)) is None:
             return await self._describe(given)
-        operation, request = found
-        titles = {code: title(operation, request.exact, code) for code in LANGUAGES}
-        return preview_of(request).below(titles)
+        return preview_of(found[1])
 
     async def _require_retryable(self, run: FlowRun) -> None:
         deployment = await self.prefect.deployment_of(run)
-        if deployment and _risk(deployment) is Risk.DESTRUCTIVE:
-            raise localized(ToolRefused, "run-destructive")
         if not may_retry(deployment):
-            raise localized(ToolRefused, "run-forbidden")
+            destroys = deployment and _risk(deployment) is Risk.DESTRUCTIVE
+            raise localized(ToolRefused, "run-destructive" if destroys else "run-forbidden")
 
     async def _runs(self) -> list[FlowRun]:
         runs = await self.prefect.recent_runs(limit=_LOOKED_AT)
@@ -184,11 +215,11 @@ class RunTools(ToolSet):
 
     async def _describe_cancellation(self, given: Arguments) -> Preview:
         run = await self.prefect.run(given["run"])
-        cancellation = await self.prefect.cancellation(run.id, run.run_count)
+        finishing = await self.prefect.finishing(run)
         described = partial(run_sentence, run, machines_of(run), None, None)
-        if not cancellation.finishing:
+        if not finishing:
             return Preview.of(described)
-        effect = own_host.cancel_preview(cancellation)
+        effect = own_host.cancel_preview(run, finishing)
         return Preview.of(lambda language: f"{described(language)} {effect.to(language)}")
 
     def _done(self, run: FlowRun, key: str, language: str, **more: str) -> ToolResult:
@@ -259,7 +290,9 @@ class RunTools(ToolSet):
 
     @tool(
         _RETRY_PARAMETERS,
-        own_host.retry_run.risk,
+        _retry_risk,
+        challenge=lambda given: given.get("challenge"),
+        titled=partial(_title, "title-retry-run"),
         settle=partial(_settle, ended=True),
         preview=_preview_retry,
     )
@@ -273,20 +306,21 @@ class RunTools(ToolSet):
         if "steps" in given:
             numbers = await self._steps_left(run)
             parameters = accepting(run, dict(zip(numbers, given["steps"], strict=True)))
-        await submit(self.settings, own_host.retry_run, run=run.id, parameters=parameters)
-        await self.watcher.watch_for(caller, await self.prefect.run(run.id))
+        after = await submit(self.settings, own_host.retry_run, run=run.id, parameters=parameters)
+        await self.watcher.watch_for(caller, after)
         return self._done(run, "run-retried", caller.language)
 
     @tool(
-        RUN_PARAMETERS,
+        _CANCEL_PARAMETERS,
         own_host.cancel_run.risk,
+        titled=partial(_title, "title-cancel-run"),
         settle=partial(_settle, ended=False),
         preview=_describe_cancellation,
     )
     async def cancel_run(self, given: Arguments, caller: Caller) -> ToolResult:
         """End a flow run that has not ended yet."""
-        run = await self.prefect.run(given["run"])
-        finishing = await submit(self.settings, own_host.cancel_run, run=run.id)
+        run = await submit(self.settings, own_host.cancel_run, run=given["run"])
+        finishing = await self.prefect.finishing(run) if run.state_type == "RUNNING" else ()
         await self.watcher.watch_for(caller, run)
         key = "run-finishing" if finishing else "run-cancelling"
         return self._done(run, key, caller.language, machines=", ".join(finishing))
@@ -304,7 +338,10 @@ def may_retry(deployment: Deployment | None) -> bool:
         return False
     # Muster starts these by itself, and anybody may let one run again.
     is_automatic = deployment.name in {"handle-call-home", "follow-addresses"}
-    return is_automatic or _risk(deployment) in {Risk.READ, Risk.WRITE}
+    # An operation gets a new preview, and is judged by its run's own arguments.
+    entry = all_operations().get(deployment.name)
+    is_judged = entry and entry.has_generated_flow and entry.has_tool and not entry.by_hand
+    return bool(is_automatic or is_judged or _risk(deployment) in {Risk.READ, Risk.WRITE})
 
 
 def chosen_run(
@@ -351,7 +388,7 @@ def run_line(run: FlowRun) -> str:
     at = f"{run.created:%F %H:%M}Z " if run.created else ""
     check = " (check)" if run.parameters.get("check") else ""
     what = flow_names.shown(run.deployment or run.name)
-    return f"{at}{what}{check} {machines_of(run) or '-'}: {run.state_type.lower()} [{run.id[:8]}]"
+    return f"{at}{what}{check} {machines_of(run) or '-'}: {run.shown_state.lower()} [{run.id[:8]}]"
 
 
 def explanation(
@@ -405,6 +442,6 @@ def _short(run: FlowRun, settings: Settings) -> dict[str, Any]:
         "name": run.name,
         "deployment": run.deployment,
         "machine": machines_of(run),
-        "state": run.state_type,
+        "state": run.shown_state,
         "link": settings.flow_run_url(run.id),
     }

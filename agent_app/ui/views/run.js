@@ -23,6 +23,10 @@ const folded = (title, content) =>
 /** @param {unknown} value */
 const json = value => h("pre", { tabIndex: 0 }, visible(JSON.stringify(value, null, 2)));
 
+/** A run that was stopped has not seen its machine fail. @param {Api["WordedResult"]} result */
+const statusOf = ({ status, outcome }) =>
+  outcome === "interrupted" ? "unknown" : status === "ok" ? "completed" : status;
+
 /** @param {Api["WordedResult"][]} rows */
 const results = rows =>
   card(
@@ -39,7 +43,7 @@ const results = rows =>
             [row.stdout, row.stderr].map(text => text && h("pre", { tabIndex: 0 }, visible(text))),
           ],
         },
-        { title: t("status"), class: "fit", cell: row => badge(row.status === "ok" ? "completed" : row.status) },
+        { title: t("status"), class: "fit", cell: row => badge(statusOf(row)) },
       ],
     }),
   );
@@ -56,6 +60,7 @@ export function Run({ path: [id] }) {
   const resource = useRun(id);
   return loaded(resource, run => {
     const isActive = ["RUNNING", "PENDING", "SCHEDULED", "PAUSED"].includes(run.state);
+    const finishing = run.finishing?.join(", ");
     // A retry writes its artifacts again under the same keys.
     const artifacts = new Map(
       run.artifacts
@@ -85,10 +90,13 @@ export function Run({ path: [id] }) {
           ),
         run.retryable && action("retry_run", { run: id }, "primary"),
         isActive && action("cancel_run", { run: id }),
+        finishing && action("cancel_run", { run: id }, "quiet", t("stop-waiting")),
       ),
+      finishing && h("p", { class: "note info", role: "status" }, t("run-finishing", { machines: finishing })),
       // A machine's result has its own Details.
       errorNote(run.results.length ? splitDetails(causeOf(run))[0] : causeOf(run)),
-      isActive && h("progress", { max: 100, value: run.progress, "aria-label": t("progress") }),
+      (isActive || run.state === "CANCELLING") &&
+        h("progress", { max: 100, value: run.progress, "aria-label": t("progress") }),
       [...new Set(run.results.map(each => each.step))].map(step =>
         results(run.results.filter(each => each.step === step)),
       ),

@@ -82,10 +82,12 @@ class RunDetail(Run):
     """A run with its current or failed step and the end of its log, including Ansible's output.
 
     `approved` identifies the Compose file of a failed deployment, while Muster still has it.
+    `finishing` names the machines that a cancellation is waiting for.
     """
 
     step: str | None
     approved: str | None = None
+    finishing: tuple[str, ...] = ()
     parameters: dict[str, Any]
     log: list[LogLine]
     artifacts: list[Artifact]
@@ -161,6 +163,7 @@ async def _detail(services: Services, run_id: str) -> RunDetail:
     return RunDetail(
         **summary.model_dump(),
         approved=digest if file and file.application else None,
+        finishing=await prefect.finishing(run) if run.is_being_cancelled else (),
         step=None if run.state_type == "COMPLETED" else step,
         parameters=run.parameters,
         log=[e.model_copy(update={"message": without_own_traceback(e.message)}) for e in log],
@@ -196,7 +199,7 @@ async def _summary(
         machines=machines.split(",") if machines else [],
         job=str(run.parameters.get("name") or "") or None,
         ends_drain=run.deployment == "drain-machine" and bool(run.parameters.get("back")),
-        state=run.state_type,
+        state=run.shown_state,
         progress=progress,
         link=services.settings.prefect_run_url(run.id),
         created=run.created,

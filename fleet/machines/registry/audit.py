@@ -1,6 +1,6 @@
 """Store and list the audit log."""
 
-from collections.abc import Collection, Sequence
+from collections.abc import Sequence
 from datetime import datetime
 
 from sqlalchemy import delete, select
@@ -54,10 +54,10 @@ def running(session: Session) -> list[AuditEntry]:
     return [AuditEntry.model_validate(row) for row in session.scalars(query)]
 
 
-def outcomes(session: Session, runs: Collection[str]) -> set[tuple[str, str]]:
-    """Each of these flow runs with each outcome that is recorded for it."""
-    query = select(AuditRow.run, AuditRow.outcome).where(AuditRow.run.in_(runs))
-    return {(run, outcome) for run, outcome in session.execute(query)}
+def of_run(session: Session, run: str) -> list[AuditEntry]:
+    """The entries about a flow run: its start, its retries and its cancellations."""
+    query = select(AuditRow).where(AuditRow.run == run)
+    return [AuditEntry.model_validate(row) for row in session.scalars(query)]
 
 
 def _prune(session: Session) -> None:

@@ -53,9 +53,7 @@ def ended(
     and none of its provisionings is running. Raises UnknownMachine.
     """
     machine = machines.get(session, reference)
-    is_ours = provisioned_by(session, machine.id) == flow_run_id
-    works = machine.state is MachineState.CONFIGURING
-    if not (is_ours and works) or provisionings.any_running(session, machine.id):
+    if not _is_left_by(session, machine, flow_run_id):
         return machine
     return machines.transition(
         session,
@@ -65,6 +63,19 @@ def ended(
         message="provisioning failed",
         reason=reason,
     )
+
+
+def still_ready(session: Session, machine_id: str, flow_run_id: str, *, now: datetime) -> None:
+    """Record that the run was cancelled, and that its machine has passed its check afterwards."""
+    if _is_left_by(session, machines.get(session, machine_id), flow_run_id):
+        message = "provisioning cancelled; the machine still passes its check"
+        machines.transition(session, machine_id, MachineState.READY, now=now, message=message)
+
+
+def was_ready(session: Session, machine_id: str) -> bool:
+    """Whether the machine was ready when its present configuration began."""
+    began = events.latest(session, MachineState.CONFIGURING, machine_id)
+    return began is not None and (began.data or {}).get("from") == MachineState.READY
 
 
 def unfinished(session: Session) -> list[tuple[Machine, str]]:
@@ -88,3 +99,9 @@ def provisioned_by(session: Session, machine_id: str) -> str | None:
         .limit(1)
     )
     return None if newest is None else str((newest.data or {}).get("flow_run_id"))
+
+
+def _is_left_by(session: Session, machine: Machine, flow_run_id: str) -> bool:
+    is_ours = provisioned_by(session, machine.id) == flow_run_id
+    works = machine.state is MachineState.CONFIGURING
+    return is_ours and works and not provisionings.any_running(session, machine.id)

@@ -10,6 +10,7 @@ from datetime import UTC, datetime
 from clients.cluster import runner_updates
 from clients.cluster.connection import read_status
 from clients.prefect.client import Prefect
+from clients.ssh.verification import verify
 from fleet.cluster import credentials, volumes
 from fleet.home import todo
 from fleet.home.settings import Settings
@@ -47,7 +48,6 @@ from runtime.up.supervisor import Supervisor
 from runtime.update_plans import stops_for_update
 from standalone.base.errors import MusterError
 from standalone.base.polling import attempts
-from tasks.machines.ssh import verify
 
 _POLL_SECONDS = 0.5
 _BOOTS_AT_ONCE = 4

@@ -6,6 +6,7 @@ from contextlib import suppress
 from pathlib import Path
 
 from clients.cluster.connection import led
+from clients.ssh import verification
 from fleet.backups import recovery
 from fleet.cluster import credentials, servers
 from fleet.home import control_node
@@ -63,7 +64,7 @@ def is_configured(settings: Settings, own: Machine) -> bool:
     if own.state is not MachineState.READY or own.address not in control_node.addresses():
         return False
     try:
-        ssh.verify(settings, own)
+        verification.verify(settings, own)
     except MusterError:
         return False
     return True

@@ -7,13 +7,13 @@ from dataclasses import dataclass
 import pytest
 from psutil import Process
 
+from clients.ssh.verification import verify
 from fleet.base.processes import marked
 from fleet.home import todo
 from fleet.machines.records import Provisioning
 from fleet.machines.states import MachineState, ProvisioningState
 from lab.machine import list_machines
 from standalone.base import locks
-from tasks.machines.ssh import verify
 from tests.e2e.callers import Caller, Persistent, gateway_netns
 from tests.e2e.conftest import StartStand
 from tests.e2e.truth import Snapshot, observe, overlapping, problems

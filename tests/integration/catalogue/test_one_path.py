@@ -201,13 +201,16 @@ def test_a_recovery_is_the_same_at_every_entrance(site, sqlite_api, prefect, mon
 
     prefect.set_state(run := run_agent(site, scene), "FAILED", "No leader")
     assert "chat failed" == logged(site, "entrance", "outcome")[-1]
-    prefect.set_state(run, "COMPLETED")  # a retry on Prefect's page
+    for state in "SCHEDULED", "COMPLETED":  # a retry on Prefect's page
+        prefect.set_state(run, state)
     with closing(Prefect(site)) as client:
-        AuditLog(site, sqlite_api.registry).add_runs([client.run(run)] * 2)
+        for _ in range(2):
+            AuditLog(site, sqlite_api.registry).add_run(client, client.run(run))
     assert (
         "cli denied, cli started, cli refused, cli started, chat failed, prefect ok"
     ) == ", ".join(logged(site, "entrance", "outcome"))
-    assert 1 == len(set(logged(site, "action", "what")))
+    *requests, retry = logged(site, "what")
+    assert {retry.removeprefix("Retry: ")} == set(requests)
 
 
 def test_the_log_is_bounded_and_has_no_secrets(registry, settings, monkeypatch):

@@ -1,7 +1,9 @@
 """Cancelled runs, with a real Prefect, worker and sshd. The machine's systemctl is a fake."""
 
+import json
 import shutil
 from contextlib import closing
+from datetime import UTC, datetime
 
 import pytest
 from sqlalchemy import update
@@ -11,8 +13,10 @@ from catalogue.home import own_host
 from catalogue.operation import finish
 from catalogue.state import Host, HostActor
 from clients.prefect.client import Prefect
+from fleet.machines.registry import manual_provisioning
 from fleet.machines.registry.database import open_registry
 from fleet.machines.registry.tables import MachineRow
+from netboot.dispatch.reconciler import Reconciler
 from standalone.base import locks
 from tests.conftest import free_port
 from tests.support.agent_prefect import prefect_stage
@@ -78,9 +82,16 @@ def cancel(fleet, run):
     return preview
 
 
-def test_a_change_that_cannot_be_stopped_ends_with_its_result(fleet, stopping, tmp_path):
+@pytest.mark.parametrize("entrance", ["muster", "prefect"])
+def test_a_change_that_cannot_be_stopped_ends_with_its_result(fleet, stopping, tmp_path, entrance):
     run = stopping("attic-3")
-    assert "on attic-3 has begun and cannot be stopped" in cancel(fleet, run)
+    if entrance == "muster":
+        assert "on attic-3 has begun and cannot be stopped" in cancel(fleet, run)
+    else:  # Prefect's page forces the state
+        fleet.prefect.settle(run, "CANCELLING", "")
+    waiting = fleet.prefect.run(run)
+    assert ("RUNNING", 1) == (waiting.state_type, waiting.run_count)
+    assert "CANCELLING" == waiting.shown_state
     (tmp_path / "go").touch()
     ended = fleet.end_of(run)
     assert ("COMPLETED", ["stopped"]) == (ended.state, ended.outcomes)
@@ -107,3 +118,18 @@ def test_a_second_cancellation_does_not_wait(fleet, stopping):
     ended = fleet.end_of(run)
     assert ("CANCELLED", ["interrupted"]) == (ended.state, ended.outcomes)
     assert "still going on there" in ended.results[0].sentence()
+
+
+@pytest.mark.parametrize(("hostname", "state"), [("attic-3", "ready"), ("debian", "failed")])
+def test_a_machine_is_asked_after_its_configuration_was_cancelled(fleet, tmp_path, hostname, state):
+    machine = fleet.machine("attic-3")
+    facts = json.dumps({"name": machine.name, "machine_id": machine.id})
+    run = fleet.start("stop-service", "nobody", service="slow")  # any run that ends at once
+    fleet.end_of(run)
+    fleet.prefect.settle(run, "CANCELLED", "")
+    with loopback_member(fleet.settings, fleet.registry, tmp_path) as member:
+        member.script("cat", f"echo {hostname}; echo '{facts}'")
+        with fleet.registry.write() as session:
+            manual_provisioning.started(session, machine.id, run, now=datetime.now(UTC))
+        Reconciler(fleet.settings, fleet.registry, fleet.prefect).reconcile()
+    assert state == fleet.machine("attic-3").state

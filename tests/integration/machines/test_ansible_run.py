@@ -20,6 +20,7 @@ import pytest
 from ansible.parsing.vault import VaultLib, VaultSecret
 
 from cli.commands.init import make_site
+from clients.ssh import verification
 from fleet.base.processes import marked
 from fleet.cluster import inventory
 from fleet.home.settings import Settings
@@ -214,14 +215,14 @@ def test_the_machine_is_verified_as_the_playbook_left_it(bench: Bench) -> None:
     ssh.pin_host_keys(bench.settings, bench.machine)
     bench.inside("rm -f /etc/ansible/facts.d/muster.fact")
     with pytest.raises(VerificationFailed, match="has no facts"):
-        ssh.verify(bench.settings, bench.machine)
+        verification.verify(bench.settings, bench.machine)
     result, _ = bench.play(playbook())
     assert error_of(result, "site.yaml") is None
-    seen = ssh.verify(bench.settings, bench.machine)
+    seen = verification.verify(bench.settings, bench.machine)
     assert (NAME, bench.machine.id, ("common",)) == (seen.hostname, seen.machine_id, seen.roles)
     bench.inside("hostname other")
     with pytest.raises(VerificationFailed, match="hostname 'other'"):
-        ssh.verify(bench.settings, bench.machine)
+        verification.verify(bench.settings, bench.machine)
     assert 0 < bench.play(playbook())[0].changed
 
 
@@ -366,7 +367,7 @@ def test_changed_host_keys_are_no_outage(bench: Bench) -> None:
     result, _ = other.play(playbook())
     assert isinstance(error_of(result, "site.yaml"), HostKeysChanged)
     with pytest.raises(HostKeysChanged, match="other SSH host keys"):
-        ssh.verify(other.settings, other.machine)
+        verification.verify(other.settings, other.machine)
     ssh.pin_host_keys(bench.settings, bench.machine)
 
 
@@ -376,7 +377,7 @@ def test_a_silent_address_is_unreachable(bench: Bench) -> None:
     result, _ = nobody.play(playbook())
     assert isinstance(error_of(result, "site.yaml"), Unreachable)
     with pytest.raises(Unreachable):
-        ssh.verify(nobody.settings, nobody.machine)
+        verification.verify(nobody.settings, nobody.machine)
 
 
 LOOK = """
@@ -384,9 +385,9 @@ import sys
 from pathlib import Path
 from fleet.machines.records import Machine
 from fleet.home.settings import Settings
-from tasks.machines import ssh
+from clients.ssh import verification
 machine = Machine.model_validate_json(sys.argv[2])
-print(ssh.verify(Settings(home=Path(sys.argv[1])), machine).hostname)
+print(verification.verify(Settings(home=Path(sys.argv[1])), machine).hostname)
 """
 
 
@@ -420,7 +421,7 @@ def test_a_refused_key_is_told(bench: Bench, tmp_path: Path) -> None:
     assert isinstance(error, PlaybookFailed)
     assert "refuses the operator's key" in error.detail
     with pytest.raises(VerificationFailed, match="refuses the operator's key"):
-        ssh.verify(stranger.settings, stranger.machine)
+        verification.verify(stranger.settings, stranger.machine)
 
 
 def test_a_held_package_database_is_told(bench: Bench) -> None:

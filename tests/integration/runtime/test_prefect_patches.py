@@ -18,6 +18,8 @@ from contextlib import closing
 import docket, httpx
 from prefect.server.api import background_workers, collections
 from prefect.server.database import provide_database_interface
+from prefect.server.orchestration.core_policy import MinimalFlowPolicy
+from prefect.server.schemas.states import StateType
 from prefect.workers import base
 from prefect.workers.process import ProcessWorker
 from sqlalchemy import text
@@ -61,8 +63,12 @@ async def poll_seconds():
     except LookupError as stop:
         return stop.args[0].total_seconds()
 
+async def cancellation_rules():
+    cancelling = (StateType.RUNNING, StateType.CANCELLING)
+    return [each.__name__ for each in MinimalFlowPolicy.compile_transition_rules(*cancelling)]
+
 async def observe():
-    looks = (has_write_lock, hosts_asked, reads_packages, poll_seconds)
+    looks = (has_write_lock, hosts_asked, reads_packages, poll_seconds, cancellation_rules)
     return {look.__name__: await look() for look in looks}
 
 async def main():
@@ -71,6 +77,7 @@ async def main():
     patches.poll_background_tasks_less_often()
     patches.use_bundled_collections()
     patches.skip_worker_metadata()
+    patches.let_machines_finish()
     print(json.dumps([stock, await observe()]))
 
 asyncio.run(main())
@@ -108,3 +115,9 @@ def test_the_workers_handshake_reads_no_packages(observed):
     stock, patched = observed
     assert stock["reads_packages"]
     assert not patched["reads_packages"]
+
+
+def test_a_forced_cancellation_passes_a_rule_that_can_delay_it(observed):
+    stock, patched = observed
+    assert not [name for name in stock["cancellation_rules"] if "Cancel" in name]
+    assert ["LetMachinesFinish", *stock["cancellation_rules"]] == patched["cancellation_rules"]

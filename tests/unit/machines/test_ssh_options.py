@@ -10,6 +10,7 @@ from pathlib import Path
 import pytest
 
 from cli.commands.init import make_site
+from clients.ssh.verification import judge
 from fleet.cluster.inventory import refresh
 from fleet.home.settings import Settings
 from fleet.machines import ssh_logins
@@ -17,7 +18,7 @@ from fleet.machines.ssh_logins import Login, login
 from fleet.machines.ssh_options import proxy_command, ssh_command, ssh_options
 from standalone.base.errors import InvalidRequest, SetupFailed, VerificationFailed
 from standalone.base.product import PRODUCT
-from tasks.machines.ssh import ensure_operator_key, judge, pin_fleet, pin_host_keys
+from tasks.machines.ssh import ensure_operator_key, pin_fleet, pin_host_keys
 from tests.unit.machines.test_inventory_view import KEY, machine
 
 

@@ -293,7 +293,9 @@ def test_what_last_means_is_fixed_when_it_is_asked(stage, tmp_path):
         first = await made.approved("flow_run_playbook", {"limit": "old-1"})
         await asyncio.to_thread(stage.set_state, first, "FAILED")
         approval = await made.room.asked("retry_run", {"run": "last"})
-        assert {"run": first, "machine": "old-1"} == approval.arguments
+        assert (first, "old-1") == (approval.arguments["run"], approval.arguments["machine"])
+        assert approval.title.startswith("Retry: ")
+        assert "old-1" in approval.title
         second = await made.approved("flow_run_playbook", {"limit": "new-1"})
         await asyncio.to_thread(stage.set_state, second, "FAILED")
         await made.room.approval_queue.approve(approval.id, by="local")

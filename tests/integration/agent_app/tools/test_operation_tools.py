@@ -13,6 +13,7 @@ from typer.testing import CliRunner
 from agent_app.background import cancel_denied_schedules
 from agent_app.errors import ToolRefused
 from agent_app.records import ApprovalState
+from catalogue.audit_log import AuditLog
 from catalogue.disturbance import Disturbance
 from catalogue.entries import operations
 from catalogue.operation import Risk
@@ -27,6 +28,7 @@ from fleet.machines.registry.machines import locked
 from flows.runtime.records import Records
 from flows.runtime.runs import Run
 from flows.steps.guarding import check
+from netboot.dispatch.reconciler import Reconciler
 from standalone.base.errors import InvalidRequest, MusterError
 from tests.integration.conftest import OPERATOR_KEY
 from tests.support.agent import agent_settings, meta_of, run_agent
@@ -372,3 +374,68 @@ def test_the_command_line_previews_asks_and_schedules(site, sqlite_api):
     assert "Nothing is scheduled" in muster("schedule list").stdout
     enrol(sqlite_api, "node-1", **{LABEL: "server"})
     assert "add --force" in str(muster("machine power-off node-1 --yes").exception)
+
+
+async def audited(stage, api, run_id):
+    """The audit log's entries about a run, oldest first."""
+    await stage.services.gate.outbox.send(stage.services.api)
+    with closing(Prefect(settings := stage.services.settings)) as client:
+        found = AuditLog(settings, api.registry).read(client)
+    return [each for each in reversed(found) if each.run == run_id]
+
+
+@pytest.mark.parametrize(
+    ("command", "challenge"), [("systemctl restart cron", None), ("rm /tmp/old", "lab-1")]
+)
+def test_a_failed_command_is_retried_behind_its_own_approval(site, prefect, command, challenge):
+    async def scene(stage):
+        first = await ask(stage, f"run `{command}` on lab-1")
+        run = await run_of(stage, await approve(stage, first))
+        prefect.set_state(run.id, "FAILED")
+        retry = await ask(stage, "try again")
+        assert (first.risk, challenge) == (retry.risk, retry.challenge)
+        assert f"Retry: {first.title}" == retry.title
+        await approve(stage, retry)
+        assert "SCHEDULED" == prefect.run(run.id)["state_type"]
+
+    run_agent(site, scene)
+
+
+@pytest.mark.parametrize(("end", "outcome"), [("CANCELLED", "ok"), ("COMPLETED", "failed")])
+def test_a_cancellation_is_done_only_if_it_stopped_the_run(site, sqlite_api, prefect, end, outcome):
+    async def scene(stage):
+        run = await run_of(stage, await approve(stage, await ask(stage, "install jq on lab-1")))
+        prefect.set_state(run.id, "RUNNING")
+        await approve(stage, await ask(stage, "cancel the run on lab-1"))
+        waiting = await audited(stage, sqlite_api, run.id)
+        assert ["started", "started"] == [each.outcome for each in waiting]
+        prefect.set_state(run.id, end)
+        _, entry = await audited(stage, sqlite_api, run.id)
+        assert (outcome, "Cancel: Install jq on lab-1") == (entry.outcome, entry.what)
+        assert (end == "COMPLETED") == ("too late" in entry.detail)
+
+    run_agent(site, scene)
+
+
+def test_each_request_in_prefects_page_has_an_entry(site, sqlite_api, prefect, monkeypatch):
+    monkeypatch.setattr("netboot.dispatch.reconciler._HOOK_SECONDS", 0)
+
+    async def scene(stage):
+        run = await run_of(stage, await approve(stage, await ask(stage, "install jq on lab-1")))
+        await audited(stage, sqlite_api, run.id)
+        for end in "FAILED", "FAILED", "CANCELLED", "COMPLETED":
+            for state in "SCHEDULED", "RUNNING", end:
+                prefect.set_state(run.id, state)
+        with closing(Prefect(site)) as client:
+            for _ in range(2):  # the second is a restarted API
+                Reconciler(site, sqlite_api.registry, client).reconcile()
+        entries = await audited(stage, sqlite_api, run.id)
+        return [f"{each.entrance} {each.what} {each.outcome}" for each in entries]
+
+    assert [
+        "chat Install jq on lab-1 failed",
+        "prefect Retry: Install jq on lab-1 failed",
+        "prefect Retry: Install jq on lab-1 cancelled",
+        "prefect Cancel: Install jq on lab-1 ok",
+        "prefect Retry: Install jq on lab-1 ok",
+    ] == run_agent(site, scene)

@@ -29,10 +29,13 @@ const createKey = () =>
         "role",
         ROLES.map(role => [role, `${label("role", role)}: ${label("role-help", role)}`]),
       ),
-      choice(t("logs.of-viewer"), "logs", [
-        ["no", t("logs.reads-not")],
-        ["yes", t("logs.reads")],
-      ]),
+      div(
+        "of-viewer",
+        choice(t("logs.of-viewer"), "logs", [
+          ["no", t("logs.reads-not")],
+          ["yes", t("logs.reads")],
+        ]),
+      ),
     ],
     async onSubmit(fields) {
       const made = await mutate("POST", "api/keys", { ...fields, logs: fields.logs === "yes" || undefined });

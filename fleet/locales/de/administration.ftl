@@ -40,7 +40,7 @@ admin-load-returning_memories = { $count ->
   }
 admin-load-preview = { $count ->
     [0] Keine Nachricht und keine Notiz ändert sich.
-   *[other] Alle anderen hier Genannten werden informiert. Der jetzige Zustand wird vorher als Snapshot gespeichert. Listen, Erinnerungen und Briefe bleiben.
+   *[other] Muster informiert alle Genannten, außer der Person, die ihn lädt. Der jetzige Zustand wird vorher als Snapshot gespeichert. Listen, Erinnerungen und Briefe bleiben.
   }
 admin-load-others = Nichts wurde geladen, weil es Daten anderer Personen ändern würde. { $what }
 admin-load-others-remedy = Um ihn trotzdem zu laden, wiederhole die Anfrage mit "people": [{ $people }]. Sie werden dann informiert.

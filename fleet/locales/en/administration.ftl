@@ -40,7 +40,7 @@ admin-load-returning_memories = { $count ->
   }
 admin-load-preview = { $count ->
     [0] Nobody's messages or memories change.
-   *[other] Everybody else named here is told. The present state is saved as a snapshot first. Lists, reminders and letters stay.
+   *[other] Muster tells each of them, except whoever loads it. The present state is saved as a snapshot first. Lists, reminders and letters stay.
   }
 admin-load-others = Nothing was loaded, because it would change other people's data. { $what }
 admin-load-others-remedy = To load it anyway, repeat the request with "people": [{ $people }]. They are then told.

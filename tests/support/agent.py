@@ -3,6 +3,7 @@
 import asyncio
 from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import asynccontextmanager
+from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
 
@@ -27,6 +28,11 @@ def agent_settings(home: Path, *experts: str, **values: Any) -> Settings:
         **ports,
     }
     return Settings(**(chosen | values))
+
+
+def midday_zone() -> str:
+    """A time zone in which it is midday now. After midnight, Muster would ask about "tomorrow"."""
+    return f"Etc/GMT{datetime.now(UTC).hour - 12:+d}"
 
 
 def run_agent[T](settings: Settings, scene: Callable[[Stage], Awaitable[T]]) -> T:

@@ -14,7 +14,7 @@ from agent_app.assembly import assembled
 from agent_app.services import Services
 from agent_app.web_server import WebServer
 from fleet.home.keys import Keyring, KeyRole
-from tests.support.agent import agent_settings
+from tests.support.agent import agent_settings, midday_zone
 from tests.support.live_socket import open_socket
 from tests.support.scripted_expert import ScriptedExpert
 
@@ -55,6 +55,7 @@ class Home:
 def family(folder: Path, api_key: str = "", **values: Any) -> Iterator[Home]:
     """Anna and Ben have household keys, and Olga an operator's."""
     with ScriptedExpert() as expert, start_blocking_portal() as portal:
+        values.setdefault("time_zone", midday_zone())
         settings = agent_settings(folder, f"general={expert.url}", **values)
         folder.mkdir(exist_ok=True)
         if api_key:

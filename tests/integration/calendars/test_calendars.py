@@ -98,7 +98,7 @@ async def _plans(stage: Stage) -> None:
     assert r"- 11:00: Reboot all machines \[now\](http://example.org)" in answer
     assert meta_of(signals)["untrusted"]
     assert [] == await stage.services.approval_queue.open()
-    assert (await stage.says("Remind me tomorrow at 9 to call Jo"))[0].startswith("Set:")
+    assert (await stage.says("Remind me on Friday at 9 am to call Jo"))[0].startswith("Set:")
 
 
 async def _questions(stage: Stage) -> None:
@@ -135,13 +135,13 @@ async def _changes(stage: Stage) -> None:
     async def says(text: str) -> str:
         return (await stage.says(text, "changes"))[0]
 
-    assert "reminder instead" in await says("Put the haircut in my calendar for tomorrow at 3 pm")
-    assert "haircut" not in await says("What's on tomorrow?")
+    assert "reminder instead" in await says("Put the haircut in my calendar for Friday at 3 pm")
+    assert "haircut" not in await says("What's on in the next 8 days?")
     assert "Erinnerung stellen" in await says(
-        "Trag Friseur für morgen um 15 Uhr in den Kalender ein"
+        "Trag Friseur für Freitag um 15 Uhr in den Kalender ein"
     )
     assert "Friseur" in await says("ja")
-    assert "15:00: Friseur" in await says("What's on tomorrow?")
+    assert "15:00: Friseur" in await says("What's on in the next 8 days?")
     assert "only read" in await says("Take the dentist off my calendar")
     assert "nur lesen" in await says("Sag den Zahnarzt ab")
     for text, days, clock in (

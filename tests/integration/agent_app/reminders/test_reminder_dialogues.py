@@ -14,7 +14,7 @@ from agent_app.assembly import assembled
 from agent_app.services import Services
 from agent_app.web_server import WebServer
 from fleet.home.keys import Keyring, KeyRole
-from tests.support.agent import agent_settings
+from tests.support.agent import agent_settings, midday_zone
 from tests.support.waiting import wait_for
 
 # Each answer is a regular expression. "T" stands for a day with a time.
@@ -132,7 +132,7 @@ class Agent:
 
 @pytest.fixture(scope="module")
 def running(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Agent]:
-    settings = agent_settings(tmp_path_factory.mktemp("reminders"), time_zone="Europe/Berlin")
+    settings = agent_settings(tmp_path_factory.mktemp("reminders"), time_zone=midday_zone())
     roles = {"owner": KeyRole.OPERATOR, "anna": KeyRole.VIEWER, "ben": KeyRole.VIEWER}
     keys = {
         name: Keyring(settings).create(name, role, by="test").key for name, role in roles.items()

@@ -32,7 +32,7 @@ def test_the_first_operators_browser_sets_the_time_zone(
 
         sign_in(page := page_in("Asia/Calcutta"), settings)
         expect(notice := page.locator("#zone-adopted")).to_contain_text("Asia/Kolkata")
-        post(settings, "chat", text="remind me tomorrow at 17:00 to call Anna")
+        post(settings, "chat", text="remind me on Friday at 17:00 to call Anna")
         assert "11:30:00" in str(read(page, "api/reminders"))
         [change] = [each for each in read(page, "api/audit") if each["action"] == "change_settings"]
         assert ("owner", "page", "ok") == (change["who"], change["entrance"], change["outcome"])

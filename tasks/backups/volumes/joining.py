@@ -18,7 +18,7 @@ from fleet.cluster.volumes import Volume
 from fleet.home.settings import Settings
 from fleet.machines.records import Machine
 from standalone.base import locks
-from standalone.base.errors import DeadlineExceeded, SetupFailed
+from standalone.base.errors import DeadlineExceeded, MusterError, SetupFailed
 
 
 def join_mounts(
@@ -30,10 +30,10 @@ def join_mounts(
             lock = locks.hold(lock_path(settings, volume.name), what=volume.name, timeout=0)
             held.enter_context(lock)
             record = records.read(settings.home, volume.name)
-            if record and _mounts_outside(record):
-                _join(Cluster(settings, list(fleet)), machine, volume, record)
         except DeadlineExceeded, SetupFailed:
             return  # neither a change that waits for this backup nor a damaged record may end it
+        if record and _mounts_outside(record):
+            _join(Cluster(settings, list(fleet)), machine, volume, record)
 
 
 def _mounts_outside(record: records.Record) -> bool:
@@ -42,7 +42,12 @@ def _mounts_outside(record: records.Record) -> bool:
 
 
 def _join(cluster: Cluster, machine: Machine, volume: Volume, record: records.Record) -> None:
-    application, _ = outside_folders.decide(cluster, record.present.application, machine)
+    application = record.present.application
+    try:
+        application, _ = outside_folders.decide(cluster, application, machine)
+    except MusterError:  # a network share that hangs must not end the backups of the other data
+        if not privileges.found_at(application.config):
+            raise
     if privileges.joined(application.config):
         Runner(Shell(cluster.settings, machine)).join(volume.path, application)
     if application != record.present.application:

@@ -340,7 +340,7 @@ async def _start(stack: AsyncExitStack, services: Services, follow_ups: FollowUp
     ringer = Ringer(
         services.reminders,
         services.conversations.tell,
-        services.api.notify,
+        lambda key, text: services.api.notify(key, gate.redact(text)),
         services.speakers,
         await asyncio.to_thread(expected_rooms, settings, services.reminders.now()),
     )

@@ -29,8 +29,8 @@ undo-by-deleted = { $is_own ->
   }
 undo-owner = Der Besitzer
 undo-room = Jemand im Raum { $room }
-undo-offer = { $what } Das war { $when }. Soll ich es zurücknehmen?
-undo-yes = Zurücknehmen
+undo-offer = { $what } Das war { $when }. Soll ich es rückgängig machen?
+undo-yes = Rückgängig machen
 undo-and-more = { $what } und { $count } weitere
 undo-memories = { $count ->
     [one] die Notiz { $texts }

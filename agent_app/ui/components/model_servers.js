@@ -111,7 +111,7 @@ export const ModelServers = () =>
                 dotted(
                   url,
                   outside ? t("servers.outside") : t("servers.inside"),
-                  outside && (chosen ? t("servers.chosen") : t("servers.guest", { name })),
+                  outside && (chosen ? t("servers.chosen") : t("servers.guest")),
                   (context ?? Infinity) < FULL_LIST_CONTEXT && t("servers.small-context"),
                 ),
               ),

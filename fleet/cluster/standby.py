@@ -7,7 +7,7 @@ from typing import Literal
 
 from fleet.base.frozen import Frozen
 from fleet.cluster import servers
-from fleet.home import active
+from fleet.home import active, backup_wanted
 from fleet.home.settings import Settings
 from fleet.home.state.reading import read_json, read_or_warn
 from fleet.machines.cluster_label import LABEL
@@ -79,6 +79,7 @@ def chosen(settings: Settings, fleet: Sequence[Machine]) -> Machine | None:
 def choose(settings: Settings, machine: Machine | None) -> None:
     if machine is None:
         (settings.home / CHOICE).unlink(missing_ok=True)
+        backup_wanted.ask(settings.home)
     else:
         atomic_write(settings.home / CHOICE, Choice(machine=machine.id).model_dump_json())
 

@@ -243,7 +243,7 @@ entries:
   e2e/rooms/test_house.py:
     shard: clients
     alone: true
-    covers: [agent_app/conversation/house/, clients/home_assistant.py]
+    covers: [agent_app/conversation/house/, clients/home_assistant.py, tests/data/qualified-orders.yaml]
   e2e/rooms/test_rooms.py:
     shard: models
     alone: true

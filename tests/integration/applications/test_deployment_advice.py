@@ -1,6 +1,7 @@
 """What the previews of a deployment, an update and a rollback warn of. The machine is a fake."""
 
 from types import SimpleNamespace
+from unittest.mock import Mock
 
 import pytest
 
@@ -9,6 +10,7 @@ from catalogue.applications.previews import deploying, placing
 from catalogue.operation import Cluster
 from clients.ssh.compose import Runner
 from fleet.applications import fit, records
+from fleet.applications.changes import Comparison
 from fleet.applications.compose.application import Application
 from fleet.applications.description import Description
 from fleet.applications.job_files import JobFile
@@ -79,3 +81,28 @@ def test_an_update_warns_if_a_tag_without_a_version_has_moved(monkeypatch, newer
     monkeypatch.setattr(Cluster, "repository", lambda _: None)
     change = next(lifecycle.update_job.steps(Cluster(load_settings(), [PC]), "wiki"))
     assert is_warned == ("may get another major version" in change.preview.to("en"))
+
+
+@pytest.mark.parametrize(
+    ("closed", "pins", "stays"),
+    [("all", {}, "name"), ("name", {"keeps_page": True}, "name"), ("name", {}, "")],
+    ids=["first time", "that run again", "second time"],
+)
+def test_only_a_second_publishing_opens_a_private_page(monkeypatch, closed, pins, stays):
+    page = {"published": "8080", "target": 8080, "host_ip": "127.0.0.1"}
+    web = {"image": "sync", "ports": [page, {"published": "22000", "target": 22000}]}
+    application = Application(name="sync", config={"services": {"web": web}}, closed=closed)
+    record(records.Version(file=JobFile(text="", application=application), revision=1))
+    (load_settings().home / "cluster").mkdir()
+    volumes.set_given(load_settings(), "pc", {"sync": volumes.Folder(path="/srv/sync")})
+    monkeypatch.setattr(Runner, "compare", lambda *_: Comparison())
+    monkeypatch.setattr(Runner, "databases", lambda *_: ())
+    monkeypatch.setattr(Cluster, "job", lambda *_: SimpleNamespace(is_stopped=False))
+    monkeypatch.setattr(Cluster, "jobs", lambda *_: 1)
+    steps = lifecycle.publish_job.steps(Cluster(load_settings(), [PC]), "sync", **pins)
+    change, fake_actor = next(steps), Mock()
+    assert bool(stays) == ("still admits only you" in change.preview.to("en"))
+    assert bool(stays) == ("keeps_page" in change.pins)
+    with pytest.raises(StopIteration):
+        steps.send(fake_actor)
+    fake_actor.application("sync").publish.assert_called_once_with(stays)

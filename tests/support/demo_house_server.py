@@ -77,6 +77,8 @@ def furnish(hass: core.HomeAssistant) -> None:
         entities.async_update_entity(each, aliases=[entity_registry.COMPUTED_NAME, alias])
     for each in NOT_BY_DEFAULT:
         async_expose_entity(hass, "conversation", each, should_expose=True)
+    # It is called "Group", so any sentence about a group would name it.
+    async_expose_entity(hass, "conversation", "media_player.group", should_expose=False)
 
 
 async def token_of(hass: core.HomeAssistant, group: str) -> str:

@@ -214,7 +214,7 @@ def test_no_wording_reaches_an_unticked_device(home: Home, token: str) -> None:
             "close the curtains in the bedroom",
             "turn off everything downstairs",
             "activate Arrival",
-            "turn on Welcome",
+            "start Welcome",
             "turn off Outside",
             "clean the kitchen",
             "Öffne das Garagentor",

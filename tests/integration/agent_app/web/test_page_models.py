@@ -26,6 +26,7 @@ from fleet.machines.registry import machines
 from fleet.machines.registry.tables import MachineRow
 from fleet.models import choices
 from fleet.models.choices import ModelChoice
+from tests.support.browser import take_screenshot
 from tests.support.mission_control import press, row, serious_violations, visit
 from tests.support.page_site import HOSTILE, Site, edit_documents
 from tests.support.sample_fleet import HARDWARE

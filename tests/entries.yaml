@@ -174,7 +174,7 @@ entries:
     alone: true
     estimate: 41
     covers: [fencing, move, standalone/standby/, "*/*standby*.py", "*/*/*standby*.py", monitor/cut_off.py,
-             tasks/home/control_node/, flows/steps/cluster/former_agent.py]
+             tasks/home/control_node/, flows/steps/cluster/former_agent.py, clients/restic_locks.py]
   e2e/household/test_standby_upkeep.py:
     shard: household
     alone: true
@@ -226,7 +226,8 @@ entries:
   e2e/page/compose/test_closed.py:
     shard: compose
     covers: [fleet/applications/gate.py, fleet/applications/compose/confinement.py,
-             roles/compose/files/muster-compose/gate.py, agent_app/web/api/application_entrance.py,
+             roles/compose/files/muster-compose/gate.py, roles/compose/files/muster-compose/firewall.py,
+             agent_app/web/api/application_entrance.py,
              cli/cluster_browser.py]
   e2e/page/compose/test_runner_update.py:
     shard: compose
@@ -398,7 +399,8 @@ entries:
   integration/flows/test_cancellation.py:
     shard: flows
     estimate: 2
-    covers: [flows/runtime/finishing.py, clients/prefect/cancellation.py, flows/steps/many_machines.py]
+    covers: [flows/runtime/finishing.py, clients/prefect/cancellation.py, flows/steps/many_machines.py,
+             runtime/prefect/finishing.py, netboot/dispatch/cancelled_provisioning.py]
   integration/health/test_role_health.py:
     shard: slow
     covers: [roles/common/, monitor/collector.py, monitor/probe.*]

@@ -15,7 +15,6 @@ from catalogue.own_state import adapted, line
 from catalogue.parameters import Arg
 from catalogue.state import Host, State
 from fleet.base.messages import Text
-from fleet.home import backup_wanted
 
 if TYPE_CHECKING:
     from clients.prefect.client import Prefect
@@ -123,6 +122,8 @@ def add_language_model(state: State, name: Name, work: Work) -> StateSteps:
 @local("schedule cancel", needs_registry=False)
 def cancel_schedule(host: Host, schedule: Found, name: Name = "") -> HostSteps:
     """Cancel a schedule."""
+    from fleet.home import backup_wanted
+
     with _prefect(host) as prefect:
         cancel = partial(prefect.cancel_schedule, schedule)
         result = yield from _steps(Text("state-plan-cancel-schedule"), cancel)

@@ -10,6 +10,7 @@ from tests.support.compose_cases import Case, read_cases
 
 def test_the_manual_lists_exactly_the_expected_differences():
     page = (PRODUCT / "docs/reference/compose.md").read_text()
+    page = page.partition("## Differences from plain Compose")[2]
     expected = {heading for case in read_cases() for heading in case.differences}
     assert expected == set(re.findall(r"^### (.*)", page, re.MULTILINE))
 

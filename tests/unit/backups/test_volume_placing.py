@@ -11,6 +11,7 @@ from catalogue.backups.volume_data import move_volume, restore_volume
 from catalogue.requests import examine, flow_parameters
 from fleet.applications import records
 from fleet.applications.compose.application import Application
+from fleet.applications.compose.privileges import FOUND
 from fleet.applications.job_files import JobFile
 from fleet.backups.volume_backups import VolumeBackup
 from fleet.cluster.credentials import folder_of
@@ -58,6 +59,7 @@ def test_data_that_stays_behind_is_a_loss(entry, machine, left, look, tmp_path):
     mounts = [{"type": "bind", "source": each} for each in paths]
     mounts += [{"type": "volume", "source": each} for each in named]
     config = {"services": {"web": {"volumes": mounts}}, "volumes": named}
+    config[FOUND] = {"folder": ["/mnt/photos"], "none": [*paths[2:]]}  # as the machine answered
     file = JobFile(text="", application=Application(name="data", config=config))
     records.write(tmp_path, records.Record(present=records.Version(file=file)))
     plan = SimpleNamespace(backup=BACKUP, is_there=False, choices=())

@@ -19,7 +19,7 @@ def test_ssh_is_killed_only_if_it_misses_sigterm(monkeypatch, tmp_path, trap, en
     monkeypatch.setattr(tunnel, "_GRACE_SECONDS", 2.0)
 
     async def open_and_close():
-        async with tunnel._opened(Settings(home=tmp_path), None, [], []) as ssh:
+        async with tunnel._opened(Settings(home=tmp_path), None, []) as ssh:
             assert not ssh.exited.is_set()
         return ssh.transport.get_returncode()
 

@@ -14,8 +14,8 @@ TEXTS = "".join(each.read_text("utf-8") for each in (LOCALES / "en").glob("condi
 KINDS = {each.replace("-", "_") for each in re.findall(r"condition-(\S+)-remedy =", TEXTS)}
 # Their rules always name a fix. An approval has its card.
 FIXED = """
-    approval boot_files_missing clock_wrong dpkg_interrupted pooled_model_stopped
-    pooled_model_waits stray_voter wrong_vote
+    approval boot_files_missing clock_wrong cluster_unfinished dpkg_interrupted
+    pooled_model_stopped pooled_model_waits stray_voter wrong_vote
 """
 # Muster is locked out, the page is down, or the remedy needs a shell on Muster's own computer.
 NEED_A_TERMINAL = """

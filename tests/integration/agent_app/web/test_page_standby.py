@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 from contextlib import ExitStack
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 from typing import Any
 from unittest.mock import patch
 
@@ -110,7 +110,8 @@ def test_choosing_and_removing_a_standby_each_take_one_approval(
 def test_after_a_takeover_the_old_pc_is_offered_as_the_standby(
     node: ApplicationSite, page: Page
 ) -> None:
-    take_over_from(node.settings, "lab-2", datetime.now(UTC))
+    # Before its last check, or it would not count as being back.
+    take_over_from(node.settings, "lab-2", datetime.now(UTC) - timedelta(hours=2))
     page.reload()
     item = page.locator("main li").filter(has_text="The control node lab-2 stopped answering")
     item.scroll_into_view_if_needed()

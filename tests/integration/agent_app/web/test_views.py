@@ -132,7 +132,7 @@ def test_a_failed_run_has_its_cause_log_and_plan(prefect: PrefectStage, tmp_path
     )
 
 
-def test_a_failed_operation_has_a_subject_and_no_retry_that_is_refused(
+def test_a_failed_operation_has_a_subject_and_a_retry_only_if_its_run_has_failed(
     prefect: PrefectStage, tmp_path: Path, monkeypatch
 ) -> None:
     monkeypatch.setattr("agent_app.web.api.todo._PREFECT_SECONDS", 60)  # for a busy host
@@ -162,6 +162,6 @@ def test_a_failed_operation_has_a_subject_and_no_retry_that_is_refused(
         listed = http.get("/api/todo").json()
     for each in written:
         prefect.api("DELETE", f"/flow_runs/{each.flow_run_id}")
-    assert {"sudo-ldap": True, "vlc": False, "sh -c 'sleep 7 & (true)'": False, "": False} == {
+    assert {"sudo-ldap": True, "vlc": False, "sh -c 'sleep 7 & (true)'": True, "": False} == {
         each["subject"]: each["retryable"] for each in listed
     }

@@ -72,7 +72,7 @@ def paths_in(release: str) -> ContainerPaths:
         mounts = {
             Mount(str(each.target), str(Path(place, source.relative_to(path))), each.service)
             for each in mounts_of(parsed["compose"], Path(_VOLUME))
-            if each.is_reachable
+            if each.is_reachable or not each.source.is_relative_to(_VOLUME)
             for path, place in places.items()
             if (source := Path(posixpath.normpath(each.source))).is_relative_to(path)
         }

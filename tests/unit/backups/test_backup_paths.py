@@ -47,3 +47,11 @@ def test_only_a_mounted_file_has_a_path_in_a_container():
 @pytest.mark.parametrize("release", ["", "[]", '{"compose": 1}'])
 def test_a_damaged_release_has_no_mounts(release):
     assert () == paths_in(release).mounts
+
+
+def test_a_systems_file_in_the_backup_has_its_path_in_the_container():
+    mount = {"type": "bind", "source": "/etc/app/acme.json", "target": "/acme.json"}
+    place = "outside/etc-app-acme.json/acme.json"
+    release = {"compose": {"services": {"web": {"volumes": [mount]}}}}
+    paths = paths_in(json.dumps(release | {"joined_files": {mount["source"]: place}}))
+    assert "/acme.json" == paths.in_container(place)

@@ -101,7 +101,7 @@ def test_a_restore_brings_the_folder_back_and_sets_its_files_aside(lab: ComposeL
 
 
 def in_shop(lab: ComposeLab, script: str, machine: str = "") -> list[str]:
-    command = ["docker", "exec", "muster-shop-db-1", "sh", "-ec", script]
+    command = ["docker", "exec", "--user=0", "muster-shop-db-1", "sh", "-ec", script]
     return lab.shell(shlex.join(command), machine).split()
 
 

@@ -57,9 +57,11 @@ def of_rollback(users: Sequence[User], earlier: Application) -> Iterator[Text]:
 
 
 def _of_outside(name: str, route: Route) -> Iterator[Text]:
-    for path in route.returning:
-        key = "outside-goes-back" if path in route.replaceable else "outside-goes-into-volume"
-        yield Text(key, path=sanitize(path, 200), job=name)
+    for path in (each for each in route.returning if each in route.replaceable):
+        yield Text("outside-goes-back", path=sanitize(path, 200))
+    if copied := [each for each in route.returning if each not in route.replaceable]:
+        yield from (Text("outside-goes-into-volume", path=sanitize(x, 200)) for x in copied)
+        yield Text("outside-copy-is-used", job=name)
     for path in (x for x in route.spared if not any(overlap(x, y.path) for y in route.folders)):
         yield Text("outside-stays", path=sanitize(path, 200))
 

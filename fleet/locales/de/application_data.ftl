@@ -14,10 +14,11 @@ outside-too-large = { $path } enthält bis zu { $size }, und { $free ->
     }. Soll der Ordner gesichert werden? Setze eines seiner beiden Häkchen, oder nutze --back-up { $path } oder --skip-backup { $path }
 outside-not-measured = { $machine } hat die Größen der Ordner dieser Anwendung nicht gemeldet.
 outside-not-measured-remedy = Versuche es erneut, oder entscheide für jeden Ordner mit --back-up PFAD oder --skip-backup PFAD.
-outside-if-data = { $path }, wenn es eine Datei oder ein Ordner auf einer Platte ist
+outside-if-data = { $path }, wenn dort Daten liegen, die sich sichern lassen
 outside-stays = { $path } behält seine jetzigen Dateien, weil auch eine andere Anwendung den Pfad einbindet.
 outside-goes-back = Auch { $path } wird zurückgesetzt. Die jetzigen Dateien kommen nach { $path }.muster-restore.
-outside-goes-into-volume = Auch { $path } wird zurückgesetzt, aber als Kopie im Volume: Muster ersetzt keine Systempfade, einzelnen Dateien und verlinkten Ordner. Die jetzigen Dateien bleiben in { $path }. Weichen sie vom Backup ab, nutzt { $job } von da an die Kopie und sieht keine Änderungen in { $path } mehr.
+outside-goes-into-volume = Auch { $path } wird zurückgesetzt, als Kopie im Volume. Die jetzigen Dateien bleiben, wo sie sind.
+outside-copy-is-used = Muster ersetzt keine Systempfade, einzelnen Dateien und verlinkten Ordner. Weicht eine Kopie von den jetzigen Dateien ab, nutzt { $job } von da an die Kopie und sieht keine Änderungen am Pfad der Maschine mehr.
 outside-not-in-backup = { $path } behält seine jetzigen Dateien, weil die frühere Version kein Backup davon hatte. Sie passen womöglich nicht zu dieser Version.
 data-path-added = { $app } legt Daten in { $path } ab, doch die Datei bindet dort nichts ein. Muster fügt dort für { $service } ein Volume hinzu und sichert es.
 

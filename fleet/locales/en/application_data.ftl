@@ -14,10 +14,11 @@ outside-too-large = { $path } has up to { $size }, and { $free ->
     }. Should it be backed up? Tick one of its two boxes, or pass --back-up { $path } or --skip-backup { $path }
 outside-not-measured = { $machine } has not reported the sizes of the application's folders.
 outside-not-measured-remedy = Try again, or choose for each folder with --back-up PATH or --skip-backup PATH.
-outside-if-data = { $path }, if it is a file or folder on a disk
+outside-if-data = { $path }, if it holds data that can be backed up
 outside-stays = { $path } keeps its present files, because another application mounts it too.
 outside-goes-back = { $path } goes back too. Its present files are set aside in { $path }.muster-restore.
-outside-goes-into-volume = { $path } goes back too, but as a copy in the volume: Muster replaces no system path, single file or linked folder. The present files stay in { $path }. If they differ from the backup, { $job } uses the copy from then on, and no longer sees changes in { $path }.
+outside-goes-into-volume = { $path } goes back too, as a copy in the volume. Its present files stay where they are.
+outside-copy-is-used = Muster replaces no system path, single file or linked folder. If a copy differs from the present files, { $job } uses it from then on, and no longer sees changes at the machine's path.
 outside-not-in-backup = { $path } keeps its present files, because the earlier version had no backup of it. They may not fit that version.
 data-path-added = { $app } keeps data in { $path }, which the file does not mount. Muster adds a volume there for { $service }, and backs it up.
 

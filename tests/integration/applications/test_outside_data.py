@@ -106,7 +106,7 @@ def test_a_rollback_brings_all_data_back_and_overwrites_nothing(shop):
     replace(shop.scanner, name="shop").go_back()
     assert ["old", "old", "old", "old", "new"] == shop.sees("shop")
     assert {"new"} == {(shop.top / "a" / each).read_text() for each in changed}
-    assert "The present files stay in /home/anna/db" in preview
+    assert "/home/anna/db goes back too, as a copy in the volume" in preview
 
     write(shop, "later", *FILES)
     assert ["old", "old", "old", "later", "later"] == shop.sees("shop"), "the logos were the same"

@@ -48,11 +48,13 @@ CONDITION = "keeps a database inside its container"
 
 
 @pytest.fixture(scope="module")
-def lab(start_stand: Callable[..., Stand]) -> ComposeLab:
+def lab(start_stand: Callable[..., Stand], tmp_path_factory: pytest.TempPathFactory) -> ComposeLab:
     # Nothing listens at the mirror, so the laboratory builds its own repository.
     stand = start_stand(2, local_expert=False, hashicorp_mirror=f"http://127.0.0.1:{free_port()}")
     stand.start()
     stand.wait_until_up()
+    stand.muster("cluster", "create", "--yes", seconds=1800)
+    stand.muster("backup", "setup", str(tmp_path_factory.mktemp("backups") / "repository"))
     return compose_lab(stand)
 
 

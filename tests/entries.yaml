@@ -83,7 +83,8 @@ entries:
   e2e/applications/test_application_data.py:
     shard: replace
     covers: [volumes, catalogue/applications/previews/outside_folders.py, fleet/applications/outside_folders.py,
-             fleet/applications/layers.py, roles/compose/files/muster-compose/layers.py]
+             fleet/applications/layers.py, roles/compose/files/muster-compose/layers.py,
+             roles/compose/files/muster-compose/outside.py]
   e2e/applications/test_excluded_folder.py:
     shard: replace
     covers: [volumes, fleet/applications/compose/left_out.py, fleet/applications/demand.py]

@@ -28,7 +28,7 @@ _JUST_SAID = timedelta(minutes=30)
 _NARROWING = {
     "what": {"type": "string", "enum": ["list", "timer", "reminder", "memory"]},
     "list": {"type": "string", "maxLength": 100},
-    "deleted": {"type": "boolean", "description": "To bring something back."},
+    "deleted": {"type": "boolean"},
     "ask": {"type": "boolean"},
 }
 Call = Callable[[Caller], Awaitable[ToolResult]]
@@ -62,7 +62,7 @@ class UndoTools(ToolSet):
 
     @tool(takes(_NARROWING))
     async def undo_household(self, given: Arguments, caller: Caller) -> ToolResult:
-        """Undo a change to a list, timer, reminder or memory. It asks about an older one."""
+        """Undo a change to a list, timer, reminder or memory."""
         if caller.tainted:
             raise localized(ToolRefused, "undo-tainted")
         said = await self._just_said(given, caller)

@@ -122,7 +122,7 @@ def test_a_viewer_finds_its_own_remarks_but_no_facts(house: House) -> None:
 def test_each_store_answers_in_its_own_words(house: House) -> None:
     house.say(
         "remember that my dentist appointment is on 4 May",
-        "remind me every year on 3 June at 9 that it's grandpa's birthday",
+        "remind me every year on 3 June at 9 am that it's grandpa's birthday",
         "add peas to the pantry list",
     )
     assert "“my dentist appointment is on 4 May”" in house.say("when is my dentist appointment")

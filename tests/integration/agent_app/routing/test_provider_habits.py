@@ -75,7 +75,7 @@ def test_a_turn_with_a_call_meets_every_demand(tmp_path: Path) -> None:
 
 def test_the_test_has_a_second_round(tmp_path: Path) -> None:
     server = ScriptedExpert(demanding, dialect=sign)
-    assert ["answers", "plain"] == findings_for(tmp_path, server)
+    assert ["answers", "only-named", "plain"] == findings_for(tmp_path, server)
     assert "pattern" in server.requests[-1]["tools"][0]["function"]["parameters"]["properties"]
     assert ["failed"] == findings_for(tmp_path, ScriptedExpert(demanding))
 
@@ -91,7 +91,7 @@ def test_the_test_says_what_is_missing(tmp_path: Path) -> None:
 def test_a_slow_reader_passes_the_test(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("agent_app.routing.probe._ANSWER_SECONDS", 3)
     slow = ScriptedExpert([GOOD, Script(fault="hang")])
-    assert ["answers", "slow", "plain"] == findings_for(tmp_path, slow)
+    assert ["answers", "only-named", "slow", "plain"] == findings_for(tmp_path, slow)
 
 
 def test_a_long_rate_limit_is_not_waited_for(tmp_path: Path) -> None:

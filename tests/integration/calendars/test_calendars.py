@@ -135,13 +135,13 @@ async def _changes(stage: Stage) -> None:
     async def says(text: str) -> str:
         return (await stage.says(text, "changes"))[0]
 
-    assert "reminder instead" in await says("Put the haircut in my calendar for Friday at 3 pm")
-    assert "haircut" not in await says("What's on in the next 8 days?")
+    assert "reminder instead" in await says(f"Put the haircut in my calendar {on(3)} at 3 pm")
+    assert "haircut" not in await says(f"What's on my calendar {on(3)}?")
     assert "Erinnerung stellen" in await says(
-        "Trag Friseur für Freitag um 15 Uhr in den Kalender ein"
+        f"Trag Friseur am {after_the_change(3):%d.%m.%Y} um 15 Uhr in den Kalender ein"
     )
     assert "Friseur" in await says("ja")
-    assert "15:00: Friseur" in await says("What's on in the next 8 days?")
+    assert "15:00: Friseur" in await says(f"What's on my calendar {on(3)}?")
     assert "only read" in await says("Take the dentist off my calendar")
     assert "nur lesen" in await says("Sag den Zahnarzt ab")
     for text, days, clock in (

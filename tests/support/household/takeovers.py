@@ -14,7 +14,7 @@ from typing import Any
 from agent_app.records import room_conversation
 from lab import machine
 from lab.store import load_record
-from tests.support import restic_locks
+from tests.support import restic_locks, speech
 from tests.support.fake_house import FakeHouse
 from tests.support.household import events
 from tests.support.household.checks import log
@@ -148,7 +148,9 @@ class Household:
         """Listen for a reminder, and dismiss it."""
         log.info("Heard in the %s: %s", ROOM, heard := self.person.hears(text, since))
         assert not [each for each in self.rung if each in heard]
-        self.person.asks("Stop.", "(?i)dismissed")
+        speech.synthesize("Stop.")  # beforehand, to be in time for the pause between two rings
+        self.air.next_sound(ROOM, self.air.now, gap=1.0)
+        self.person.hears("dismissed", self.person.says("Stop."))
         self.rung.append(text)
         wait_for("silence", lambda: not self.air.sounds(ROOM, self.air.now - 3))
         self.quiet_since = self.air.now
